@@ -41,7 +41,7 @@ pub fn write_trace(recording: &Recording, mut out: impl io::Write) -> io::Result
 
 fn each_line(recording: &Recording) -> impl Iterator<Item = String> {
     let writer = Writer { setup: recording.setup(), trace: recording.trace() };
-    let events = (1_u64..).zip(&recording.trace().events);
+    let events = (1_u64..).zip(recording.trace().events());
     events.map(move |(position, event)| writer.event(position, event).to_string() + "\n")
 }
 

@@ -119,7 +119,7 @@ impl Metrics {
         let trace = recording.trace();
         let zero = || Kind::ALL.map(|kind| (kind.name(), 0)).into_iter().collect::<BTreeMap<_, _>>();
         let (mut messages, mut bytes) = (zero(), zero());
-        for record in &trace.messages {
+        for record in trace.messages() {
             let message = &record.envelope.message;
             let kind = message.kind().name();
             *messages.entry(kind).or_default() += 1;
@@ -136,7 +136,7 @@ impl Metrics {
 }
 
 fn notes(trace: &Trace) -> impl Iterator<Item = &Note> {
-    trace.events.iter().flat_map(|event| &event.notes)
+    trace.events().iter().flat_map(|event| &event.notes)
 }
 
 impl Detector {

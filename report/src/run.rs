@@ -344,7 +344,7 @@ impl Operation {
             values: returned.map(words::values).unwrap_or_default(),
             replies: end.map(|end| names(setup, &end.replies)).unwrap_or_default(),
             hinted: left(op, position).into_iter().map(|hinted| Hint::of(setup, hinted)).collect(),
-            error: end.and_then(|end| end.error.clone()),
+            error: op.error_by(position, setup),
         }
     }
 }

@@ -174,7 +174,7 @@ fn opening_steps(recording: &Recording) -> Result<Vec<Step>, String> {
     let mut with_get =
         ahead.branch(ahead.position_at(opening.get_at()), opening.get_at(), opening.get().clone())?;
     with_get.run_to_end();
-    let get = Waypoint::of_path(&with_get, with_get.trace().ops.last().ok_or("the get was sent")?);
+    let get = Waypoint::of_path(&with_get, with_get.trace().ops().last().ok_or("the get was sent")?);
     let mut steps: Vec<Step> = opening.put().iter().map(|step| step_at(recording, *step)).collect();
     steps.extend(get.iter().map(|step| step_at(&with_get, *step)));
     steps.last_mut().ok_or("the opening has no steps")?.sentence = sentence(&Opening::invitation());

@@ -192,7 +192,7 @@ fn language(view: &View<'_>) -> String {
 /// Whether N, R and W matter to a figure in this view. They do not to gossip in a story without keys.
 #[must_use]
 pub fn has_quorums(view: &View<'_>, shown: StageView) -> bool {
-    shown != StageView::GOSSIP || !small::keys(view.recording).is_empty() || !view.trace().ops.is_empty()
+    shown != StageView::GOSSIP || !small::keys(view.recording).is_empty() || !view.trace().ops().is_empty()
 }
 
 /// Any view of a scene as a standalone file for both themes. The ring and the datacenters are 640 × 400 pixels unless shown

@@ -90,7 +90,8 @@ fn hex(number: u64) -> String {
 #[must_use]
 pub fn message(view: &View<'_>, id: MessageId) -> Option<MessageCard> {
     use ringside_core::{Message, Transfer, Unserved};
-    let record = view.trace().messages.get(id.0 as usize).filter(|record| record.sent_at <= view.position)?;
+    let record =
+        view.trace().messages().get(id.0 as usize).filter(|record| record.sent_at <= view.position)?;
     let envelope = &record.envelope;
     let from = view.name(envelope.from);
     let to = view.name(envelope.to);

@@ -48,7 +48,7 @@ pub use views::ring::{layers as ring, legend, messages, overlap, stretch};
 
 use ringside_core::{Key, NodeId, RequestId, Time};
 use ringside_sim::lesson::Spot;
-use ringside_sim::{Act, MessageId, NodeState, Op, Recording, Setup, Snapshot, Trace, What};
+use ringside_sim::{Act, MessageId, NodeState, Op, Recording, Setup, Slice, Snapshot, Trace, What};
 
 /// A run at one position and one moment, with a selection.
 #[derive(Clone, Copy, Debug)]
@@ -224,9 +224,9 @@ impl<'a> View<'a> {
 
     /// The operations that have begun, in the order of invocation.
     #[must_use]
-    pub fn begun(&self) -> &'a [Op] {
+    pub fn begun(&self) -> Slice<'a, Op> {
         let ops = self.trace().requests();
-        &ops[..ops.partition_point(|op| op.start_at <= self.position)]
+        ops.range(..ops.partition_point(|op| op.start_at <= self.position))
     }
 
     /// The key that the views show: the selected one, else the one that a lesson mentions, else the key of the request shown,
@@ -371,10 +371,10 @@ mod tests {
                 .expect("it is an act");
         let mut recording = recording.branch_all(0, ms(3), put).expect("it can be done");
         recording.run_to_end();
-        let answered_at = recording.trace().ops[0].end.as_ref().expect("it is answered").position;
+        let answered_at = recording.trace().ops()[0].end.as_ref().expect("it is answered").position;
         let run = Run { recording, selection: Selection::default() };
         let shown = |position| run.at(position, |view| view.op().map(|op| op.key.as_str().to_owned()));
-        assert!(run.recording.trace().ops[1].start_at < answered_at, "another one begins meanwhile");
+        assert!(run.recording.trace().ops()[1].start_at < answered_at, "another one begins meanwhile");
         assert_eq!(shown(answered_at).as_deref(), Some("basket"));
         assert_eq!(shown(answered_at + 1).as_deref(), Some("cart"));
     }

@@ -58,7 +58,7 @@ pub use choices::{challenge, race, tuning};
 pub use format::Versus;
 pub use history::links::LinkState;
 pub use history::snapshot::{NodeSnapshot, NodeState, Nodes, Snapshot};
-pub use history::trace::{Event, Fate, Loss, MessageRecord, Op, OpEnd, Trace, What};
+pub use history::trace::{Event, Failure, Fate, Loss, MessageRecord, Op, OpEnd, Slice, Trace, What};
 pub use history::{causality, faults, hints, snapshot, trace, wire};
 pub use model::act::{Act, Carried, Deed, LinkChange, Matcher, NetworkChange, Operation, OperationKind};
 pub use model::claim::{Claim, Verdict};

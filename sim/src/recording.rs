@@ -365,7 +365,7 @@ impl Recording {
         }
         let end_at = self.end_at();
         self.place_next();
-        let sent = self.trace.messages.len();
+        let sent = self.trace.messages().len();
         if self.room.is_full()
             || !step(&mut self.head, &self.acts[..self.done], end_at, Some(&mut self.trace))
         {
@@ -470,7 +470,7 @@ impl Recording {
     /// The number of events up to and including a time.
     #[must_use]
     pub fn position_at(&self, time: Time) -> u64 {
-        let before = self.trace.events.partition_point(|event| event.at <= time);
+        let before = self.trace.events().partition_point(|event| event.at <= time);
         u64::try_from(before).expect("a run has fewer than 2^64 events")
     }
 

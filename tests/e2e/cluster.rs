@@ -14,7 +14,7 @@ fn the_versions_of_a_key_are_those_of_the_headless_run() {
     let recording = native("siblings");
     visit.to_end();
     let panel = visit.pick("Versions");
-    let key = recording.trace().ops[0].key.clone();
+    let key = recording.trace().ops()[0].key.clone();
 
     let expected: Vec<String> =
         seen(&recording, recording.len(), |view| Versions::of(view, &key).sentences(view).collect());

@@ -146,7 +146,7 @@ fn it_opens_with_the_run_and_the_visitors_actions_and_leaving_keeps_the_run() {
     let toml = settled(page);
     let mut headless = Recording::new(Scenario::parse(&toml).expect("it is a scenario"));
     headless.run_to_end();
-    assert_eq!((headless.len(), headless.trace().ops.len()), (manual.of, 2), "{toml}");
+    assert_eq!((headless.len(), headless.trace().ops().len()), (manual.of, 2), "{toml}");
     assert!(page.url().ends_with("#editor"));
     wait_caption(page, "bread");
 

@@ -214,7 +214,7 @@ fn the_network_loses_messages_and_a_workload_starts_and_stops() {
     let mut headless = native("sandbox").branch(0, Time::ZERO, loss).expect("it can be done");
     headless = headless.branch(1, Time::ZERO, Act::Workload(load)).expect("it can be done");
     headless.run_to_end();
-    assert_eq!(headless.trace().ops.len(), 150);
+    assert_eq!(headless.trace().ops().len(), 150);
     same_as(&visit, &headless);
 
     // Stopped where the clock stands, and undone.
@@ -312,7 +312,7 @@ fn past_the_end_of_a_run_nodes_go_on_until_they_believe_that_a_crashed_one_is_do
     visit.move_by("To start");
     visit.to_end();
     let belief = |note: &Note| matches!(note, Note::Suspects { member: NodeId(2), .. });
-    while !headless.trace().events.last().is_some_and(|event| event.notes.iter().any(belief)) {
+    while !headless.trace().events().last().is_some_and(|event| event.notes.iter().any(belief)) {
         headless.run_on(1);
     }
     page.button("Play").click();

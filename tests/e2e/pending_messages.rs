@@ -21,21 +21,21 @@ fn with_actions(name: &str, position: u64, actions: &[(u32, Deed)]) -> Recording
 /// A position at which two writes to one node are in flight, and the numbers of the earlier and the later one.
 fn racing(run: &Recording) -> (u64, u32, u32, String) {
     let in_flight = |position: u64, id: usize| {
-        let message = &run.trace().messages[id];
+        let message = &run.trace().messages()[id];
         message.envelope.message.kind().name() == "write"
             && message.way(position).is_some()
             && message.fate.is_none_or(|fate| fate.position > position)
     };
     for position in 1..run.len() {
         let writes: Vec<usize> =
-            (0..run.trace().messages.len()).filter(|id| in_flight(position, *id)).collect();
+            (0..run.trace().messages().len()).filter(|id| in_flight(position, *id)).collect();
         for (at, one) in writes.iter().enumerate() {
-            let to = |id: usize| run.trace().messages[id].envelope.to;
-            let due = |id: usize| run.trace().messages[id].way(position).map(|way| way.due);
+            let to = |id: usize| run.trace().messages()[id].envelope.to;
+            let due = |id: usize| run.trace().messages()[id].way(position).map(|way| way.due);
             if let Some(other) =
                 writes[at + 1..].iter().find(|other| to(**other) == to(*one) && due(**other) > due(*one))
             {
-                let from = run.trace().messages[*other].envelope.from;
+                let from = run.trace().messages()[*other].envelope.from;
                 let label = format!("write {} → {}", run.setup().name(from), run.setup().name(to(*one)));
                 return (position, *one as u32, *other as u32, label);
             }

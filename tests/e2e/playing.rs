@@ -42,7 +42,7 @@ fn playing_runs_to_the_end_and_speaks_of_outcomes_only() {
     let heard = page.execute("return heard", &[]);
     let heard: Vec<_> = heard.as_array().into_iter().flatten().filter_map(|text| text.as_str()).collect();
     assert!(heard.iter().all(|text| !text.trim().is_empty()), "never empty: {heard:?}");
-    let ops = native("a-replica-is-down").trace().ops.len();
+    let ops = native("a-replica-is-down").trace().ops().len();
     assert!(heard.len() <= ops + 4, "start, outcomes, end; not every event: {heard:#?}");
     page.assert_no_errors();
 }

@@ -103,8 +103,11 @@ impl Dice {
         let mut run = Recording::new(scenario.clone());
         // A run that never becomes quiet has shown its violations by then.
         run.run(4_000);
-        let succeed =
-            run.trace().ops.iter().all(|op| op.end.as_ref().is_some_and(|end| end.outcome == OpOutcome::Ok));
+        let succeed = run
+            .trace()
+            .ops()
+            .iter()
+            .all(|op| op.end.as_ref().is_some_and(|end| end.outcome == OpOutcome::Ok));
         (worst > Fault::Timing || faults == 0 || succeed).then(|| (scenario, run.judge(run.len())))
     }
 

@@ -165,7 +165,7 @@ fn in_a_cluster_beyond_one_digest_nobody_is_suspected_in_vain_and_who_crashes_is
     let mut recording = Recording::new(Scenario::parse(text).expect("it is right"));
     recording.run_to_end();
     let mut suspects = Vec::new();
-    for event in &recording.trace().events {
+    for event in recording.trace().events() {
         for note in &event.notes {
             if let Note::Suspects { member, .. } = note {
                 suspects.push((event.at, *member));

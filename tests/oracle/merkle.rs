@@ -32,7 +32,7 @@ fn spent(keys: u32, differ: u32) -> (u32, u32, usize) {
         recording.snapshot(recording.len()).nodes.iter().map(|node| node.store.clone()).collect();
     assert!(stores[0].iter().eq(stores[1].iter()), "the two hold the same in the end");
     let mut spent = (0, 0, 0);
-    for note in recording.trace().events.iter().flat_map(|event| &event.notes) {
+    for note in recording.trace().events().iter().flat_map(|event| &event.notes) {
         if let Note::HashesCompared { equal, different, .. } = note {
             spent.0 += equal + different;
         } else if let Note::KeysCompared { equal, different, .. } = note {

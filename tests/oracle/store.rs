@@ -95,13 +95,13 @@ fn check(numbers: (u32, u32), latency: &str) {
     let prediction = Prediction::of(model, TRIALS, 12);
     let what = format!("{latency}, R = {r}, W = {w}");
     let took = |suffix: &str, writes: bool| -> Vec<Span> {
-        let ops = trace.ops.iter().filter(|op| op.kind.is_write() == writes && op.id.ends_with(suffix));
+        let ops = trace.ops().iter().filter(|op| op.kind.is_write() == writes && op.id.ends_with(suffix));
         ops.filter_map(|op| Some(op.end.as_ref()?.at.since(op.start))).collect()
     };
     assert_same_latency(&format!("{what}, put"), &took("", true), prediction.writes());
     for millis in MOMENTS {
         let suffix = format!("-{millis}");
-        let gets = trace.ops.iter().filter(|op| op.id.ends_with(&suffix));
+        let gets = trace.ops().iter().filter(|op| op.id.ends_with(&suffix));
         let found = gets.filter(|get| {
             let returned = get.end.as_ref().and_then(|end| end.returned.as_ref());
             returned.expect("a get is answered").values().count() == 1

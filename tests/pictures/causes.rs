@@ -78,7 +78,7 @@ fn moments(run: &Recording, op: &Op) -> BTreeSet<u64> {
 
 /// Checks the rules at each moment of a request, and that its tally stays in one place until the next action.
 fn check_request(run: &Recording, story: &Story, op: &Op, checked: &mut Checked) {
-    let next_action = run.trace().acts.iter().find(|position| **position > op.start_at);
+    let next_action = run.trace().act_positions().iter().find(|position| **position > op.start_at);
     let mut places = Vec::new();
     for position in moments(run, op) {
         at(run, story, position, |scene, reading| {
@@ -103,7 +103,7 @@ fn first_meetings(run: &Recording, key: &Key) -> Vec<u64> {
     let is_new = |position: &u64| {
         let snapshot = run.snapshot_from(&mut cursor, *position);
         let copies = snapshot.copies(key).map(|(.., versions)| versions);
-        let ends = run.trace().ops.iter().filter(|op| op.key == *key).filter_map(|op| op.end_by(*position));
+        let ends = run.trace().ops().iter().filter(|op| op.key == *key).filter_map(|op| op.end_by(*position));
         let before = met.len();
         for versions in copies.chain(ends.filter_map(|end| end.returned.as_ref())).map(Siblings::versions) {
             for (index, one) in versions.iter().enumerate() {
@@ -112,7 +112,7 @@ fn first_meetings(run: &Recording, key: &Key) -> Vec<u64> {
         }
         met.len() > before
     };
-    let is_gossip = |position: &u64| match run.trace().events[*position as usize - 1].what {
+    let is_gossip = |position: &u64| match run.trace().events()[*position as usize - 1].what {
         What::Delivered(id) => run.trace().message(id).envelope.message.kind() == ringside_core::Kind::Gossip,
         _ => false,
     };
@@ -123,7 +123,7 @@ fn first_meetings(run: &Recording, key: &Key) -> Vec<u64> {
 fn check_meetings(run: &Recording, story: &Story, key: &Key, checked: &mut Checked) {
     for position in first_meetings(run, key) {
         let Some(beat) = story.around(position - 1).1.first() else { continue };
-        let is_followed = match run.trace().events[position as usize - 1].what {
+        let is_followed = match run.trace().events()[position as usize - 1].what {
             What::Delivered(id) => beat.follows(run.trace(), id),
             _ => beat.position() == position,
         };
@@ -147,7 +147,7 @@ fn check_meetings(run: &Recording, story: &Story, key: &Key, checked: &mut Check
 /// At the end of a request, no bubble, row or card collides with anything or leaves the picture.
 fn check_layout(run: &Recording, story: &Story, op: &Op, checked: &mut Checked) {
     let Some(last) = moments(run, op).pop_last() else { return };
-    let values: Vec<&str> = run.trace().ops.iter().filter_map(value).collect();
+    let values: Vec<&str> = run.trace().ops().iter().filter_map(value).collect();
     at(run, story, last, |scene, reading| {
         ring::check_cramped(scene, reading, checked);
         for room in &ROOMS[..2] {

@@ -109,7 +109,7 @@ impl Figure {
         let (run, Spot { position, at }) = (self.telling.run(), self.spot(shown));
         let (snapshot, selection) = (&run.snapshot(position), &Selection::default());
         let values: Vec<&str> =
-            run.trace().ops.iter().flat_map(|op| value(op).into_iter().chain([op.key.as_str()])).collect();
+            run.trace().ops().iter().flat_map(|op| value(op).into_iter().chain([op.key.as_str()])).collect();
         Story::of(run).show(
             &View { recording: run, snapshot, position, now: at, selection },
             false,

@@ -300,7 +300,7 @@ fn a_reply_that_has_just_missed_the_quorum_is_drawn_only_beside_a_tally() {
         cluster = { racks = { a = ['A'], b = ['B'], c = ['C'] }, gossip = 'off', anti_entropy = 'off' }";
     let mut run = Recording::open(ScenarioFile::parse(file).expect("it is valid"), Vec::new());
     run.run_to_end();
-    let end = run.trace().requests()[0].end.as_ref().expect("it is answered");
+    let end = run.trace().requests().first().expect("there is one").end.as_ref().expect("it is answered");
     for (position, in_flight, drawn) in [(end.position - 1, 2, 2), (end.position, 1, 0)] {
         let (snapshot, selection) = (&run.snapshot(position), &Selection::default());
         assert_eq!(snapshot.under_way.len(), in_flight);

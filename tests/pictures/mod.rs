@@ -346,7 +346,7 @@ impl Findings {
 
     fn layouts(&mut self, run: &Recording, name: &str, draw: impl Fn(ringside_scene::Size) -> Vec<Mark>) {
         let values: Vec<&str> =
-            run.trace().ops.iter().flat_map(|op| value(op).into_iter().chain([op.key.as_str()])).collect();
+            run.trace().ops().iter().flat_map(|op| value(op).into_iter().chain([op.key.as_str()])).collect();
         for room in ROOMS {
             let faults = layout::faults(&draw(room.0), room, &values);
             self.figures += 1;

@@ -54,7 +54,7 @@ fn film(run: &Recording, story: &Story, id: MessageId, room: Size, cursor: &mut 
     let is_followed = |id| (way.from_at..arrival).all(|position| story.at(position).follows(trace, id));
     // A link has one line, which a later message takes over.
     let mut later =
-        trace.messages.iter().zip(0..).skip(id.0 as usize + 1).take_while(|(it, _)| it.sent_at < arrival);
+        trace.messages().iter().zip(0..).skip(id.0 as usize + 1).take_while(|(it, _)| it.sent_at < arrival);
     let ends = [message.envelope.from, message.envelope.to];
     let is_displaced = later.any(|(it, id)| {
         ends.contains(&it.envelope.from) && ends.contains(&it.envelope.to) && is_followed(MessageId(id))
@@ -86,7 +86,7 @@ fn the_head_of_a_message_moves_only_forwards_and_covers_most_of_its_line() {
             run.run_story(3_000);
             let story = Story::of(&run);
             let mut cursor = Cursor::default();
-            for id in (0..run.trace().messages.len() as u32).map(MessageId) {
+            for id in (0..run.trace().messages().len() as u32).map(MessageId) {
                 let Some(places) = film(&run, &story, id, ROOMS[seed as usize % 2], &mut cursor) else {
                     continue;
                 };
@@ -155,7 +155,7 @@ fn no_chip_is_beyond_the_partition_that_stops_its_message() {
         );
         let mut run = Recording::open(ScenarioFile::parse(&file).expect("it is valid"), Vec::new());
         run.run_story(3_000);
-        let get = &run.trace().ops[0];
+        let get = &run.trace().ops()[0];
         let snapshot = &run.snapshot(get.start_at);
         let view = View {
             recording: &run,

@@ -20,7 +20,7 @@ pub(super) const RULES: &[Rule] = &[
     ("{} has asked {} for keys, and got no answer.", |s, said| {
         let [to, from] = [s.node(said[0])?, s.node(said[1])?];
         let now = s.reading.now.position;
-        let mut sent = s.reading.run.trace().messages.iter().filter(|sent| sent.sent_at <= now);
+        let mut sent = s.reading.run.trace().messages().iter().filter(|sent| sent.sent_at <= now);
         let last = sent.rfind(|sent| {
             let ends = [sent.envelope.from, sent.envelope.to];
             sent.envelope.message.kind() == Kind::Transfer && ends == [to, from]
@@ -189,7 +189,7 @@ fn a_default_figure_has_the_loss_or_the_wait_that_the_run_reports() {
         let has_loss = end.reported_lost().is_some();
         if has_loss {
             let is_lost = |op: &&Op| op.kind.is_write() && succeeded(op, run.len()) && end.is_lost(op);
-            let lost: Vec<&str> = run.trace().ops.iter().filter(is_lost).filter_map(value).collect();
+            let lost: Vec<&str> = run.trace().ops().iter().filter(is_lost).filter_map(value).collect();
             let says_so = |texts: &str| texts.to_lowercase().contains(" lost");
             expect("", &|texts| says_so(texts) && lost.iter().any(|value| texts.contains(value)));
             losses += 1;

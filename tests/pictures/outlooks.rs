@@ -77,7 +77,7 @@ fn comparisons(s: &Subject<'_>, names: &[&str]) -> Option<Vec<bool>> {
 fn of_shared_keys(s: &Subject<'_>, names: &[&str], holds: fn(&[&Op], &[&Op]) -> bool) -> Option<Vec<bool>> {
     let (run, pair) = (s.reading.run, [s.node(names[0])?, s.node(names[1])?]);
     let mut results = Vec::new();
-    for sent in &run.trace().messages {
+    for sent in run.trace().messages() {
         let (from, to) = (sent.envelope.from, sent.envelope.to);
         let is_root =
             matches!(sent.envelope.message, Message::Merkle { comparison: Comparison::Root { .. }, .. });
@@ -86,7 +86,7 @@ fn of_shared_keys(s: &Subject<'_>, names: &[&str], holds: fn(&[&Op], &[&Op]) -> 
             continue;
         };
         let (sender, receiver) = (Reading::at(run, sent.sent_at), Reading::at(run, arrival.position));
-        let keys = run.trace().ops.iter().map(|op| &op.key);
+        let keys = run.trace().ops().iter().map(|op| &op.key);
         let mut shared = keys.filter(|key| super::reading::share(&receiver.now, pair, key));
         results.push(shared.all(|key| holds(&sender.stored(from, key), &receiver.stored(to, key))));
     }

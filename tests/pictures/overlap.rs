@@ -58,7 +58,7 @@ fn of_overlap(drawn: &[&str], get: &Op, subject: &Subject<'_>) -> Vec<String> {
 /// The writes that fit a drawn name. One that has failed may never have got a version.
 fn writes<'a>(name: &str, subject: &Subject<'a>) -> Vec<&'a Op> {
     let fits = |op: &&Op| value(op).map_or(name == "the delete", |value| shows(name, value));
-    subject.reading.run.trace().ops.iter().filter(|op| op.kind.is_write()).filter(fits).collect()
+    subject.reading.run.trace().ops().iter().filter(|op| op.kind.is_write()).filter(fits).collect()
 }
 
 /// The nodes whose acks have counted for a write so far, also if it has failed or is pending.

@@ -20,7 +20,7 @@ impl<'a> Reading<'a> {
 
     /// The events so far, each with the position that it leads to.
     pub(crate) fn events(&self) -> impl Iterator<Item = (u64, &'a Event)> + use<'a> {
-        (1..=self.now.position).zip(&self.run.trace().events)
+        (1..=self.now.position).zip(self.run.trace().events())
     }
 
     pub(crate) fn last_write_wins(&self) -> bool {
@@ -31,7 +31,7 @@ impl<'a> Reading<'a> {
     pub(crate) fn writes(&self, key: &Key) -> Vec<&'a Op> {
         let is_made =
             |op: &&Op| op.key == *key && op.dot.is_some_and(|(_, since)| since <= self.now.position);
-        self.run.trace().ops.iter().filter(is_made).collect()
+        self.run.trace().ops().iter().filter(is_made).collect()
     }
 
     /// The writes whose versions these are.
@@ -184,12 +184,14 @@ impl<'a> Reading<'a> {
     /// The preference list that a request's coordinator used last. Preloaded data went to its replicas.
     pub(crate) fn preference(&self, op: &Op) -> Vec<NodeId> {
         let listed =
-            self.run.trace().events.iter().flat_map(|event| &event.notes).rev().find_map(|note| match note {
-                Note::Coordinates { request, preference, .. } if *request == op.request => {
-                    Some(preference.clone())
-                }
-                _ => None,
-            });
+            self.run.trace().events().iter().flat_map(|event| &event.notes).rev().find_map(
+                |note| match note {
+                    Note::Coordinates { request, preference, .. } if *request == op.request => {
+                        Some(preference.clone())
+                    }
+                    _ => None,
+                },
+            );
         listed.unwrap_or_else(|| replies(op))
     }
 
@@ -199,7 +201,7 @@ impl<'a> Reading<'a> {
     }
 
     pub(crate) fn messages(&self, op: &Op, kind: Kind) -> Vec<&'a MessageRecord> {
-        let all = self.run.trace().messages.iter();
+        let all = self.run.trace().messages().iter();
         all.filter(|sent| {
             sent.envelope.message.request() == Some(op.request) && sent.envelope.message.kind() == kind
         })

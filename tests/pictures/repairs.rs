@@ -42,7 +42,7 @@ pub(crate) const RULES: &[Rule] = &[
         let is_delivered = |way: &str| {
             let (from, to) = way.split_once(" to ")?;
             let ends = [s.node(from)?, s.node(to)?];
-            Some(s.reading.run.trace().messages.iter().any(|sent| {
+            Some(s.reading.run.trace().messages().iter().any(|sent| {
                 sent.envelope.message.kind() == Kind::Hint
                     && [sent.envelope.from, sent.envelope.to] == ends
                     && sent.fate.is_some_and(|fate| fate.lost.is_none() && fate.position <= by)
@@ -274,13 +274,13 @@ impl<'a> Arrival<'a> {
     }
 
     fn does_harm(&self) -> bool {
-        let mut writes = self.reading.run.trace().ops.iter().filter(|op| op.dot.is_some());
+        let mut writes = self.reading.run.trace().ops().iter().filter(|op| op.dot.is_some());
         writes.any(|write| self.discards(write) || self.resurrects(write))
     }
 }
 
 fn keys<'a>(reading: &Reading<'a>) -> impl Iterator<Item = &'a Key> + use<'a> {
-    reading.run.trace().ops.iter().map(|op| &op.key)
+    reading.run.trace().ops().iter().map(|op| &op.key)
 }
 
 fn all<'a>(reading: &'a Reading<'a>) -> impl Iterator<Item = Arrival<'a>> {

@@ -20,7 +20,7 @@ const MECHANISMS: &[Rule] = &[
     }),
     ("{} told {}.", |s, said| {
         let (from, to) = (s.node(said[0])?, s.node(said[1])?);
-        Some(s.reading.run.trace().messages.iter().any(|sent| {
+        Some(s.reading.run.trace().messages().iter().any(|sent| {
             let has_arrived =
                 sent.fate.is_some_and(|fate| fate.lost.is_none() && fate.position <= s.reading.now.position);
             has_arrived
@@ -32,7 +32,7 @@ const MECHANISMS: &[Rule] = &[
         let (from, to, owner) = (s.node(said[0])?, s.node(said[1])?, s.node(said[4])?);
         let shown = span(said[3]).ok()?.as_micros();
         let is_stamped = |write: &&Op| s.reading.timestamp(write).abs_diff(shown) < 1_000;
-        Some(s.reading.run.trace().messages.iter().any(|sent| {
+        Some(s.reading.run.trace().messages().iter().any(|sent| {
             let Message::Write { versions, hint_for, .. } = &sent.envelope.message else { return false };
             (sent.envelope.from, sent.envelope.to, *hint_for) == (from, to, Some(owner))
                 && sent
@@ -90,7 +90,7 @@ const ANSWERS: &[Rule] = &[
         let (get, reading) = (s.op?, s.reading);
         let is_earlier =
             |op: &&Op| op.key == get.key && !op.kind.is_write() && succeeded(op, get.start_at - 1);
-        let previous = reading.returned(reading.run.trace().ops.iter().rfind(is_earlier)?);
+        let previous = reading.returned(reading.run.trace().ops().iter().rfind(is_earlier)?);
         Some(
             lists(said[0], &reading.returned(get))
                 && previous.iter().any(|write| !reading.returned(get).contains(write)),
@@ -289,7 +289,7 @@ const HOLDINGS: &[Rule] = &[
     }),
     ("The tree of {} covers {} shared key{}", |s, said| {
         let keys: std::collections::BTreeSet<&Key> =
-            s.reading.run.trace().ops.iter().map(|op| &op.key).collect();
+            s.reading.run.trace().ops().iter().map(|op| &op.key).collect();
         Some(s.node(said[0]).is_some() && said[1].parse::<usize>().ok()? <= keys.len())
     }),
 ];

@@ -64,7 +64,7 @@ fn run(steps: &str) -> Recording {
 
 /// The position after the last of the steps, which are followed by the join.
 fn last_step(run: &Recording) -> Spot {
-    let position = run.trace().acts[run.trace().acts.len() - 2];
+    let position = run.trace().act_positions()[run.trace().act_positions().len() - 2];
     Spot { position, at: run.trace().time_of(position) }
 }
 
@@ -113,7 +113,7 @@ fn every_action_of_a_step_about_a_site_has_its_caption() {
     ] {
         let run = run(steps);
         let story = Story::of(&run);
-        for position in run.trace().acts[0]..=last_step(&run).position {
+        for position in run.trace().act_positions()[0]..=last_step(&run).position {
             let snapshot = &run.snapshot(position);
             let view = View {
                 recording: &run,

@@ -76,7 +76,7 @@ impl<'a> Subject<'a> {
     /// The writes of any key that fit a value as it is shown, or `the delete`.
     pub(crate) fn writes(&self, shown: &str) -> Vec<&'a Op> {
         let fits = |write: &&Op| value(write).map_or(shown == "the delete", |value| shows(shown, value));
-        self.reading.run.trace().ops.iter().filter(|op| op.dot.is_some()).filter(fits).collect()
+        self.reading.run.trace().ops().iter().filter(|op| op.dot.is_some()).filter(fits).collect()
     }
 
     /// The one write of the key that has this value. A cut value that could be two of them is none.

@@ -8,7 +8,9 @@ use super::statement::{Rule, Subject};
 
 pub(super) const RULES: &[Rule] = &[
     ("{}, and it succeeds at once.", |s, _| Some(succeeded(s.op?, s.op?.start_at))),
-    ("{} received an error: {}.", |s, said| Some(s.op?.end.as_ref()?.error.as_deref()? == said[1])),
+    ("{} received an error: {}.", |s, said| {
+        Some(s.op?.error_by(u64::MAX, s.reading.run.setup())? == said[1])
+    }),
     ("Only {} of {} acks came from {}.", |s, said| {
         let centre = s.reading.run.setup().centres.iter().find(|centre| centre.name == said[2])?;
         let came = replies(s.op?).iter().filter(|node| centre.nodes.contains(node)).count();
@@ -50,7 +52,7 @@ pub(super) const RULES: &[Rule] = &[
         let Act::Repair(node) = action(s)? else { return None };
         let Reading { run, now, .. } = s.reading;
         let mut others = run.setup().nodes().filter(|other| other != node);
-        Some(!others.any(|other| run.trace().ops.iter().any(|op| share(now, [*node, other], &op.key))))
+        Some(!others.any(|other| run.trace().ops().iter().any(|op| share(now, [*node, other], &op.key))))
     }),
 ];
 

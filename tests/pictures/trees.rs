@@ -71,7 +71,7 @@ fn every_shape_is_legible_with_long_names_and_many_differences() {
             story(shape, ["n1", "n2"], "data = { a = 'old', mail = 'old', wiki = 'old' }", &many),
         ] {
             throughout(&file, |scene| {
-                let ops = scene.view().trace().ops.iter();
+                let ops = scene.view().trace().ops().iter();
                 let values: Vec<&str> =
                     ops.flat_map(|op| value(op).into_iter().chain([op.key.as_str()])).collect();
                 for room in ROOMS {
@@ -169,7 +169,7 @@ fn a_write_changes_the_hashes_from_its_leaf_to_the_root_before_they_are_compared
 
             // A will send its new root. B has missed the write, so it still has the hashes that A had.
             let has = |wanted: &str| texts(&marks).any(|(text, _)| text == wanted);
-            let sent = scene.view().trace().messages.iter().find_map(|sent| match sent.envelope.message {
+            let sent = scene.view().trace().messages().iter().find_map(|sent| match sent.envelope.message {
                 Message::Merkle { comparison: Comparison::Root(root), .. } => Some(root),
                 _ => None,
             });
@@ -192,7 +192,7 @@ fn the_trees_are_drawn_from_the_start_and_claim_no_comparison_before_the_first()
             assert_eq!(view.position, next, "{shape:?}");
             next += 1;
             let lines = StageView::MERKLE.describe(scene).join(" ");
-            if view.trace().acts.last().is_some_and(|repair| *repair <= view.position) {
+            if view.trace().act_positions().last().is_some_and(|repair| *repair <= view.position) {
                 assert!(!lines.contains("not been compared"), "{lines}");
                 return;
             }

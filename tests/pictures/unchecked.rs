@@ -12,7 +12,7 @@ const NUMBER: &str = "‹n›";
 
 /// The sentences of a text, with placeholders for their names, values and numbers. A list of equal items counts as one.
 pub(crate) fn kinds(text: &str, run: &Recording) -> Vec<String> {
-    let (setup, ops) = (run.setup(), &run.trace().ops);
+    let (setup, ops) = (run.setup(), run.trace().ops());
     let mut names: Vec<(&str, &str)> = Vec::new();
     for node in setup.nodes() {
         names.extend([(setup.name(node), NODE), (run.labels().get(node), NODE)]);

@@ -51,7 +51,7 @@ pub(crate) const RULES: &[Rule] = &[
         let (get, reading) = (s.op?, s.reading);
         let is_earlier =
             |op: &&Op| op.key == get.key && !op.kind.is_write() && succeeded(op, get.start_at - 1);
-        let previous = reading.returned(reading.run.trace().ops.iter().rfind(is_earlier)?);
+        let previous = reading.returned(reading.run.trace().ops().iter().rfind(is_earlier)?);
         Some(previous.iter().any(|write| !reading.returned(get).contains(write)))
     }),
     ("{}, get {} ✕ stale, misses {}.", |s, said| {
@@ -123,7 +123,7 @@ pub(crate) const RULES: &[Rule] = &[
         let whole = Reading::at(run, run.len());
         let is_dropped = |write: &Op| write.dot.is_some() && prefers_another(&whole, node, write);
         let is_lost = !said[1].contains('✕') || s.reading.reported_lost().is_some();
-        Some(is_lost && run.trace().ops.iter().any(is_dropped))
+        Some(is_lost && run.trace().ops().iter().any(is_dropped))
     }),
     ("At {}: {}, read repair.", |s, said| {
         let (node, run) = (s.node(said[0])?, s.reading.run);
@@ -141,7 +141,7 @@ pub(crate) const RULES: &[Rule] = &[
                 *to == node && items(said[1]).iter().all(is_stored)
             })
         };
-        Some((1..).zip(&run.trace().events).any(stores_it))
+        Some((1..).zip(run.trace().events()).any(stores_it))
     }),
     ("At {}: {}, stale copy.", |s, said| {
         let (node, reading) = (s.node(said[0])?, s.reading);
@@ -151,7 +151,7 @@ pub(crate) const RULES: &[Rule] = &[
             get.coordinator.is_some_and(|(coordinator, _)| coordinator == node)
                 && own.iter().any(|held| writes.iter().any(|later| reading.supersedes(later, held)))
         };
-        Some(reading.run.trace().ops.iter().any(has_stale_copy))
+        Some(reading.run.trace().ops().iter().any(has_stale_copy))
     }),
 ];
 
@@ -377,7 +377,7 @@ pub(crate) fn fails(s: &Subject<'_>, clause: &str) -> Option<bool> {
     let is_shown = if repairs.is_some() {
         reading.now.config.read_repair == ringside_core::ReadRepair::Blocking
     } else if said[2].starts_with("required") {
-        end.refused().is_some() && reading.messages(op, Kind::Write).is_empty()
+        end.is_unavailable() && reading.messages(op, Kind::Write).is_empty()
     } else {
         have == end.replies.len()
     };

@@ -44,7 +44,7 @@ impl Drawn<'_> {
 
     /// Whether a value is written other than as a part of a longer value of the story.
     fn has_value(&self, wanted: &str) -> bool {
-        let all = self.scene.view().trace().ops.iter().filter_map(value);
+        let all = self.scene.view().trace().ops().iter().filter_map(value);
         let longer: Vec<&str> = all.filter(|other| *other != wanted && other.contains(wanted)).collect();
         let without_longer =
             |text: &&str| longer.iter().fold(text.to_string(), |text, other| text.replace(other, "|"));
@@ -105,7 +105,7 @@ impl Drawn<'_> {
 
 /// The texts of a figure that are cut, except values that another text has whole.
 pub(super) fn cut<'t>(texts: &[&'t str], run: &Recording) -> Vec<&'t str> {
-    let values = || run.trace().ops.iter().filter_map(value);
+    let values = || run.trace().ops().iter().filter_map(value);
     let is_also_whole = |text: &str| {
         values().any(|whole| shows(text, whole) && texts.iter().any(|other| other.contains(whole)))
     };

@@ -41,7 +41,10 @@ fn a_strict_request_through_any_running_node_succeeds_exactly_if_its_quorum_is_l
             let left = run.ring().preference(&Key::new("cart"), n as u32).into_iter().filter(is_up).count();
             let outcome = run.trace().requests()[0].end.as_ref().unwrap().outcome;
             assert_eq!(outcome == OpOutcome::Ok, left >= if kind == "get" { r } else { w }, "{text}");
-            assert!(run.trace().messages.iter().all(|sent| sent.envelope.from != sent.envelope.to), "{text}");
+            assert!(
+                run.trace().messages().iter().all(|sent| sent.envelope.from != sent.envelope.to),
+                "{text}"
+            );
         }
     }
 }

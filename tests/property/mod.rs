@@ -91,8 +91,8 @@ fn every_operation_ends_and_every_message_has_a_fate() {
     for seed in 0..300 {
         let recording = run(seed);
         let trace = recording.trace();
-        assert!(trace.ops.iter().all(|op| op.end.is_some()), "seed {seed}");
-        for message in &trace.messages {
+        assert!(trace.ops().iter().all(|op| op.end.is_some()), "seed {seed}");
+        for message in trace.messages() {
             let held = message.travel.is_none();
             // Nodes go on gossiping and comparing what they hold when everything else is over.
             let in_flight = message.fate.is_none()
@@ -119,7 +119,7 @@ fn every_datacenter_keeps_its_replicas_while_members_come_and_go() {
         let mut recording = Recording::new(scenario);
         recording.run_to_end();
         let of_members = |note: &Note| matches!(note, Note::ChangeBegun { .. } | Note::Switched { .. });
-        let events = (1..).zip(&recording.trace().events);
+        let events = (1..).zip(recording.trace().events());
         let changed =
             events.filter(|(_, event)| event.notes.iter().any(of_members)).map(|(position, _)| position);
         let setup = recording.setup();
@@ -159,12 +159,12 @@ fn a_strict_write_leaves_a_hint_for_every_replica_that_did_not_acknowledge_it() 
         }
         let recording = run(seed);
         let trace = recording.trace();
-        for note in trace.events.iter().flat_map(|event| &event.notes) {
+        for note in trace.events().iter().flat_map(|event| &event.notes) {
             let Note::Finished { request, silent } = note else { continue };
             let Some(op) = trace.op(*request).filter(|op| op.kind.is_write()) else { continue };
             for owner in silent {
                 // The hint of a later write may have come first, and covers this one.
-                let mut since = trace.hints.iter().filter(|hint| hint.position >= op.start_at);
+                let mut since = trace.hints().iter().filter(|hint| hint.position >= op.start_at);
                 assert!(
                     since.any(|hint| hint.owner == *owner && hint.key == op.key),
                     "seed {seed}: {}",

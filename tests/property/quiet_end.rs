@@ -56,12 +56,16 @@ fn running_on_past_the_end_changes_neither_the_ring_nor_n() {
             run.ended() < Time::ZERO + Span::from_secs(300),
             "a change that cannot happen lets the story end:\n{text}"
         );
-        assert_eq!(run.trace().acts.len(), file.scenario().steps.len(), "every step has its turn:\n{text}");
+        assert_eq!(
+            run.trace().act_positions().len(),
+            file.scenario().steps.len(),
+            "every step has its turn:\n{text}"
+        );
         let until = Some((run.ended() + Span::from_secs(90)).since(Time::ZERO));
         let mut longer = Recording::open(file.edited(|scenario| scenario.until = until), Vec::new());
         longer.run_to_end();
         assert_eq!(ring_and_n(&run), ring_and_n(&longer), "{text}");
-        let at_last_step = run.snapshot(*run.trace().acts.last().expect("it has steps")).plan;
+        let at_last_step = run.snapshot(*run.trace().act_positions().last().expect("it has steps")).plan;
         let end = longer.snapshot(longer.len());
         assert_eq!(at_last_step.epoch(), end.plan.epoch(), "the last step has waited:\n{text}");
         let is_open = |node: &NodeSnapshot| {

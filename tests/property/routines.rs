@@ -103,7 +103,7 @@ fn check(seed: u64) {
     let file = ScenarioFile::parse(&text).expect(&text);
     let mut run = Recording::open(file.clone(), Vec::new());
     run.run_to_end();
-    assert_eq!(run.trace().acts.len(), routine.steps.len(), "every step runs:\n{text}");
+    assert_eq!(run.trace().act_positions().len(), routine.steps.len(), "every step runs:\n{text}");
     let end = run.snapshot(run.len());
     let members: Vec<&str> = end.plan.members().iter().map(|node| run.setup().name(*node)).collect();
     assert_eq!(members, routine.members, "{text}");

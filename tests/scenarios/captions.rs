@@ -103,7 +103,7 @@ impl Fact {
             }
             Self::Asked(client, node) => of_client(view, client).into_iter().any(|op| op.via == *node),
             Self::Ahead(client, kind, value, via) => {
-                let mut ahead = view.trace().ops[view.begun().len()..].iter();
+                let mut ahead = view.trace().ops().range(view.begun().len()..).iter();
                 let next = ahead.find(|op| op.client.eq_ignore_ascii_case(client));
                 let said = |op: &Op| match (&op.kind, value) {
                     (OpKind::Put(put), Some(value)) => put.as_str() == value,
@@ -124,7 +124,7 @@ impl Fact {
             }
             Self::At(at, unit) => {
                 let near = |time: Time| time.as_micros().abs_diff(*at) * 2 <= *unit;
-                view.trace().events.iter().any(|event| near(event.at))
+                view.trace().events().iter().any(|event| near(event.at))
             }
         }
     }
@@ -156,7 +156,7 @@ fn words(text: &str) -> Vec<String> {
 
 impl Words {
     fn of(view: &View<'_>) -> Self {
-        let ops = &view.trace().ops;
+        let ops = view.trace().ops();
         let mut values: Vec<(String, Vec<String>)> = Vec::new();
         for op in ops.iter().filter(|op| !op.is_of_workload()) {
             if let OpKind::Put(value) = &op.kind {
@@ -332,7 +332,7 @@ fn steps(run: &Recording) -> Vec<Caption> {
         run.scenario().steps[*step as usize].say.clone()
     };
     let found: Vec<(u64, String)> =
-        (1..).zip(&run.trace().events).filter_map(|(at, event)| Some((at, said(&event.what)?))).collect();
+        (1..).zip(run.trace().events()).filter_map(|(at, event)| Some((at, said(&event.what)?))).collect();
     let ends = found.iter().skip(1).map(|(at, _)| at - 1).chain([run.len()]);
     found.iter().zip(ends).map(|((at, text), end)| (text.clone(), *at, end.max(*at))).collect()
 }

@@ -25,7 +25,7 @@ fn the_virtual_nodes_lesson_accepts_32_or_more() {
 #[test]
 fn every_accepted_number_of_virtual_nodes_balances_keys_within_a_factor_of_two() {
     let run = run(virtual_nodes(32));
-    let keys: BTreeSet<u64> = run.trace().ops.iter().map(|op| position(&op.key)).collect();
+    let keys: BTreeSet<u64> = run.trace().ops().iter().map(|op| position(&op.key)).collect();
     let mut setup = run.setup().clone();
     for vnodes in 32..=Setup::MAX_VNODES {
         setup.vnodes = vnodes;
@@ -42,7 +42,7 @@ fn every_accepted_number_of_virtual_nodes_balances_keys_within_a_factor_of_two()
 fn no_task_makes_a_later_crash_or_restart_redundant() {
     for (name, file) in builtins() {
         let (_, run) = walk(&ScenarioFile::parse(file).expect(name));
-        for (before, event) in (0..).zip(&run.trace().events) {
+        for (before, event) in (0..).zip(run.trace().events()) {
             let What::Act { step: Some(step), .. } = event.what else { continue };
             let act = &run.scenario().steps[step as usize].act;
             let (Act::Crash(node) | Act::Restart(node)) = act else { continue };

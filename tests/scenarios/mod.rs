@@ -136,7 +136,7 @@ fn mistakes(file: &Path) -> Vec<String> {
     }
     let happened =
         |event: &ringside_sim::Event| if let What::Act { step, .. } = event.what { step } else { None };
-    let happened: BTreeSet<u32> = recording.trace().events.iter().filter_map(happened).collect();
+    let happened: BTreeSet<u32> = recording.trace().events().iter().filter_map(happened).collect();
     for (number, step) in (0..).zip(&kept.steps) {
         if !happened.contains(&number) && kept.until.is_none() {
             let when = if let When::After { op, .. } = &step.when { op } else { "its time" };

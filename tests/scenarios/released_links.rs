@@ -28,7 +28,7 @@ fn assert_replay(link: &str, actions: usize, outcomes: &[&str]) {
             replicas.join(" ")
         )
     };
-    assert_eq!(run.trace().ops.iter().map(describe).collect::<Vec<_>>(), outcomes);
+    assert_eq!(run.trace().ops().iter().map(describe).collect::<Vec<_>>(), outcomes);
     assert_eq!(run.acts(), link.acts, "no action has moved");
     assert_eq!(link.place, Some(Place::Event(run.len())), "it was shared at the end of its run");
 }
@@ -73,7 +73,7 @@ fn puts_on_both_sides_of_a_partition_become_siblings() {
     );
     let times: Vec<String> = run.acts().iter().map(|action| action.at.to_string()).collect();
     assert_eq!(times, ["1 ms", "2 ms", "3 ms", "253 ms", "310 ms"]);
-    let results = run.trace().ops.iter().map(|op| {
+    let results = run.trace().ops().iter().map(|op| {
         let end = op.end.as_ref().unwrap();
         format!("{}: {}", end.outcome.name(), words::values(end.returned.as_ref().unwrap()).join(", "))
     });

@@ -29,7 +29,7 @@ pub(crate) fn on_page() -> String {
 /// A line for each name that a text about the present moment may have. Names may repeat.
 pub(crate) fn of(session: &Session) -> String {
     let recording = session.recording();
-    let (setup, ops) = (recording.setup(), &recording.trace().ops);
+    let (setup, ops) = (recording.setup(), recording.trace().ops());
     let mut lines = String::new();
     let mut add = |name: &str| {
         if name.len() <= LONGEST {
@@ -42,7 +42,7 @@ pub(crate) fn of(session: &Session) -> String {
     setup.zones.iter().for_each(|(_, rack)| add(rack));
     setup.centres.iter().for_each(|datacenter| add(&datacenter.name));
     let begun = ops.partition_point(|op| op.start_at <= session.position());
-    for op in ops.iter().take(REQUESTS).chain(ops[..begun].iter().rev().take(REQUESTS)) {
+    for op in ops.iter().take(REQUESTS).chain(ops.range(..begun).iter().rev().take(REQUESTS)) {
         add(op.key.as_str());
         // A default name, such as "client 2", is an ordinary word.
         if !op.client.starts_with(Session::CLIENT) {

@@ -57,7 +57,7 @@ fn history(run: &Recording) -> Vec<Operation<Register>> {
         let (call_time, return_time) = (2 * op.start_at as i64, 2 * end.position as i64 + 1);
         Some(Operation { client_id: None, call_time, return_time, op: access, metadata: None })
     };
-    run.trace().ops.iter().filter_map(operation).collect()
+    run.trace().ops().iter().filter_map(operation).collect()
 }
 
 pub(crate) fn measure(rows: &mut Vec<Row>) {

@@ -124,7 +124,7 @@ pub(crate) fn measure(rows: &mut Vec<Row>) {
         || ours(LONG),
         |mut run| {
             run.run_to_end();
-            count = run.trace().messages.len();
+            count = run.trace().messages().len();
             run
         },
     );

@@ -37,7 +37,7 @@ pub(crate) fn run(rate: u32, seconds: u32) -> Rates {
     recording.run_to_end();
     let took = began.elapsed().as_secs_f64();
     let trace = recording.trace();
-    let delivered = trace.messages.len() - trace.lost.len();
+    let delivered = trace.messages().len() - trace.lost().len();
     Rates {
         messages: delivered as f64 / took,
         seconds: f64::from(seconds) / took,

@@ -253,8 +253,8 @@ fn operations(out: &mut String, Checked { recording, report, .. }: &Checked, lim
 
 /// What the client got, and from which replicas.
 fn result(setup: &Setup, op: &Op, end: &OpEnd) -> String {
-    if let Some(error) = &end.error {
-        return escaped(error);
+    if let Some(error) = op.error_by(end.position, setup) {
+        return escaped(&error);
     }
     let from = words::nodes(setup, &end.replies);
     let mut values = end.returned.as_ref().map(words::values).unwrap_or_default();

@@ -87,7 +87,7 @@ fn a_link_that_chats_would_cut_is_printed_with_a_warning() {
 #[test]
 fn an_action_right_after_an_answer_stays_after_it() {
     let heard = |recording: &Recording| {
-        let end = recording.trace().ops[0].end.as_ref().expect("it has ended");
+        let end = recording.trace().ops().first().expect("there is one").end.as_ref().expect("it has ended");
         (end.at, end.outcome)
     };
     let sandbox = Recording::new(Scenario::parse(builtin("sandbox").expect("it is built in")).unwrap());
@@ -98,7 +98,7 @@ fn an_action_right_after_an_answer_stays_after_it() {
     let put = act(&sandbox, "put = { key = \"cart\", value = \"milk\" }");
     let mut run = sandbox.branch_all(0, Time::ZERO, put).unwrap();
     run.run_to_end();
-    let end = run.trace().ops[0].end.clone().expect("it has ended");
+    let end = run.trace().ops()[0].end.clone().expect("it has ended");
     let mut run = run.branch_all(end.position, end.at, act(&run, "crash = \"cart#1\"")).unwrap();
     run.run_to_end();
     assert_eq!(heard(&run), (end.at, OpOutcome::Ok));

@@ -38,7 +38,7 @@ pub(super) fn end_opening(deck: &mut Deck, activity: &mut Activity) {
     if activity.is_opening(deck) {
         activity.end_course(deck);
         let recording = deck.run.recording();
-        let end = recording.trace().ops.last().and_then(|op| settled(recording, op));
+        let end = recording.trace().ops().last().and_then(|op| settled(recording, op));
         let to = end.unwrap_or(0).max(deck.run.position());
         deck.playback.go_to(&mut deck.run, to);
     }
@@ -108,7 +108,7 @@ fn send_get(deck: &mut Deck, activity: &mut Activity, at: Time, get: Act) {
     deck.act_or_say(get);
     deck.run.mark_last_picked();
     let recording = deck.run.recording();
-    let Some(steps) = recording.trace().ops.last().map(|get| Waypoint::of_path(recording, get)) else {
+    let Some(steps) = recording.trace().ops().last().map(|get| Waypoint::of_path(recording, get)) else {
         return;
     };
     let first = steps.first().copied();

@@ -175,7 +175,7 @@ pub(crate) fn go_to_end_of_action(run: &mut Run, playback: &mut Playback) {
 /// The position of the answer to a client's pending request; `None` if the client has no such request.
 pub(super) fn answer_awaited_by(run: &mut Run, client: &str) -> Option<u64> {
     let here = run.position();
-    let begun = &run.recording().trace().ops[..run.requests_begun()];
+    let begun = run.recording().trace().ops().range(..run.requests_begun());
     let request = begun.iter().rfind(|op| op.client == client && op.end_by(here).is_none())?.request;
     let answer = |run: &Run| Some(run.recording().trace().op(request)?.end.as_ref()?.position);
     run.run_until(|run| answer(run).is_some());
@@ -195,7 +195,7 @@ fn end_of_recovery(run: &mut Run) -> Option<u64> {
 
 /// Whether the clock stands at a stale answer. Playback pauses there by itself, so the visitor has not chosen that moment.
 fn rests_at_stale_answer(run: &Run) -> bool {
-    let latest = run.recording().trace().ops[..run.requests_begun()].last();
+    let latest = run.recording().trace().ops().range(..run.requests_begun()).last();
     latest.is_some_and(|op| {
         op.end.as_ref().is_some_and(|end| end.position == run.position())
             && run.recording().missed_write(op).is_some()

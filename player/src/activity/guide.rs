@@ -63,7 +63,7 @@ impl Course {
             [_] => {
                 let get = recording
                     .trace()
-                    .ops
+                    .ops()
                     .last()
                     .filter(|op| op.client == Race::READER && !op.kind.is_write())?;
                 Some(Self::Get(Waypoint::of_path(recording, get)))

@@ -85,7 +85,7 @@ impl Picture {
     pub(super) fn lacking_at(&self, player: &mut Session, at: Time) -> Option<Remark> {
         let is_shown = self.is_shown_at(player, at);
         // The picture of a text is about its last step, if it has any.
-        let lacks_lookup = self.looks_up && !player.recording().trace().acts.is_empty();
+        let lacks_lookup = self.looks_up && !player.recording().trace().act_positions().is_empty();
         if lacks_lookup || self.has_other_key_than(player) {
             Some(Remark::TextLacksKey)
         } else if self.looks_up && is_shown {

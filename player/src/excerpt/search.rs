@@ -65,7 +65,7 @@ fn with_any_seed(page: &Session, picture: &Picture, retelling: &Retelling) -> Op
 
 /// Whether the story needs failure detectors that have measured the gaps between heartbeats, as they have on the page.
 fn needs_heartbeats(page: &Session, picture: &Picture) -> bool {
-    let events = page.recording().trace().events.iter().take(page.position() as usize);
+    let events = page.recording().trace().events().iter().take(page.position() as usize);
     [StageView::GOSSIP, StageView::MEMBERS].contains(&picture.view)
         || page.run().story().at(page.position()).awaits_suspicion(page.recording().trace())
         || events.flat_map(|event| &event.notes).any(|note| matches!(note, Note::Suspects { .. }))
@@ -93,7 +93,7 @@ impl Attempt<'_> {
         if shows_it_at_end {
             return Some(Found { player, at: END });
         }
-        let last = *player.recording().trace().acts.last()?;
+        let last = *player.recording().trace().act_positions().last()?;
         let wanted = player.recording().trace().time_of(last) + self.retelling.offset;
         if let Some(at) = moment(&mut player, picture, last, wanted, Time::ZERO) {
             return Some(Found { player, at });

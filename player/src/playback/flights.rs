@@ -55,7 +55,7 @@ pub(super) fn flights(
 ) -> Vec<Flight> {
     let trace = run.recording().trace();
     let snapshot = run.snapshot_at(from.position);
-    let sent = |position: u64| trace.messages.partition_point(|message| message.sent_at <= position) as u32;
+    let sent = |position: u64| trace.messages().partition_point(|message| message.sent_at <= position) as u32;
     let ids =
         snapshot.under_way.iter().copied().chain((sent(from.position)..sent(to.position)).map(MessageId));
     let is_slow = |node: NodeId| snapshot.nodes[node.index()].slow > 1 && !run.recording().is_of_lesson();

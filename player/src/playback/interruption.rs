@@ -47,6 +47,6 @@ impl Playback {
 pub(super) fn request_before(run: &Run, position: u64) -> Option<&Op> {
     run.action_at(position)?;
     let requests = run.recording().trace().requests();
-    let latest = requests[..requests.partition_point(|op| op.start_at <= position)].last()?;
+    let latest = requests.range(..requests.partition_point(|op| op.start_at <= position)).last()?;
     (latest.start_at < position && !latest.is_of_workload()).then_some(latest)
 }

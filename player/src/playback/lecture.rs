@@ -53,7 +53,7 @@ fn words_between(run: &Run, before: u64, after: u64) -> impl Iterator<Item = u64
         let What::Act { step: Some(step), .. } = what else { return false };
         steps.get(*step as usize).is_some_and(|step| step.say.is_some())
     };
-    let events = recording.trace().events.iter().skip(usize::try_from(before).unwrap_or(usize::MAX));
+    let events = recording.trace().events().iter().skip(usize::try_from(before).unwrap_or(usize::MAX));
     let numbered = (before + 1..=after).zip(events);
     numbered.filter(move |(_, event)| has_text(&event.what)).map(|(position, _)| position)
 }

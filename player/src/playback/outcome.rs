@@ -45,7 +45,7 @@ impl Outcome {
     /// detect it.
     pub(crate) fn of(recording: &Recording, position: u64) -> Self {
         let trace = recording.trace();
-        let event = usize::try_from(position).ok().and_then(|at| trace.events.get(at.checked_sub(1)?));
+        let event = usize::try_from(position).ok().and_then(|at| trace.events().get(at.checked_sub(1)?));
         match event.map(|event| &event.what) {
             Some(What::Act { request: Some(request), .. }) => Self::Answered(*request),
             Some(What::Act { act: Act::Workload(_), .. }) => Self::Served { from: position },
@@ -61,7 +61,7 @@ impl Outcome {
             }) => {
                 let set_out =
                     |record: &MessageRecord| record.travel.is_some_and(|way| way.from_at == position);
-                let messages = (0..).zip(&trace.messages).filter(|(_, record)| set_out(record));
+                let messages = (0..).zip(trace.messages()).filter(|(_, record)| set_out(record));
                 Self::Arrived(messages.map(|(id, _)| MessageId(id)).collect())
             }
             _ => Self::Arrived(Vec::new()),
@@ -152,7 +152,7 @@ fn arrived(recording: &Recording, id: MessageId) -> Option<u64> {
     match (message.fate, message.travel) {
         // An exchange of anti-entropy is followed to its end.
         (Some(fate), _) if fate.lost.is_none() && message.envelope.message.kind() == Kind::Merkle => {
-            let answers = &recording.trace().events[fate.position as usize - 1].sent;
+            let answers = &recording.trace().events()[fate.position as usize - 1].sent;
             answers.iter().try_fold(fate.position, |last, id| Some(last.max(arrived(recording, *id)?)))
         }
         (Some(fate), _) => Some(fate.position),

@@ -321,7 +321,7 @@ impl Playback {
             self.goal(run).filter(|goal| goal.position < known.position || next.is_none()).unwrap_or(known);
         // A lesson jumps over a long workload, since its point comes after that. Any run jumps over a long stretch without requests.
         let is_far = to.position > from.position + HORIZON;
-        let begun = |position| trace.ops.partition_point(|op| op.start_at <= position);
+        let begun = |position| trace.ops().partition_point(|op| op.start_at <= position);
         let jumps = is_far
             && !beat.is_live()
             && (run.recording().scenario().lesson.is_some()

@@ -106,7 +106,7 @@ impl Playback {
 
 /// The latest of the positions that `end` gives for the requests with these indices; `None` if it gives none for one of them.
 fn latest(run: &Run, asked: &Range<usize>, end: fn(&Recording, &Op) -> Option<u64>) -> Option<u64> {
-    let ops = run.recording().trace().ops.get(asked.clone())?;
-    let ends: Option<Vec<u64>> = ops.iter().map(|op| end(run.recording(), op)).collect();
+    let ops = run.recording().trace().ops();
+    let ends: Option<Vec<u64>> = asked.clone().map(|index| end(run.recording(), ops.get(index)?)).collect();
     ends?.into_iter().max()
 }

@@ -45,7 +45,7 @@ pub(crate) fn has_motion(run: &Run, stop: usize) -> bool {
     };
     let compares = file.versus_at(stop - 1).is_some()
         || file.versus_at(stop).is_some() && said_on_the_way(run, stop).is_none();
-    !compares && run.recording().trace().messages.iter().any(is_shown)
+    !compares && run.recording().trace().messages().iter().any(is_shown)
 }
 
 /// The positions of the events between a stop and the one before it.
@@ -60,7 +60,7 @@ fn way_to(run: &Run, stop: usize) -> Option<RangeInclusive<u64>> {
 fn said_on_the_way(run: &Run, stop: usize) -> Option<String> {
     let way = way_to(run, stop)?;
     let trace = run.recording().trace();
-    trace.messages.iter().find(|message| message.fate.is_some_and(|fate| way.contains(&fate.position)))?;
+    trace.messages().iter().find(|message| message.fate.is_some_and(|fate| way.contains(&fate.position)))?;
     let steps = &run.recording().scenario().steps;
     let acts = trace.acts().filter(|(position, _)| way.contains(position));
     let says = acts.filter_map(|(_, event)| {

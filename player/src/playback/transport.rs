@@ -211,7 +211,7 @@ impl Playback {
             trace.requests().last().filter(|op| Some(op.start_at) == last_step && !op.kind.is_write());
         let answer = last_get.and_then(|op| op.end.as_ref()).map(|end| end.position);
         let end = run.story().violation().or(answer).unwrap_or(run.recording().len());
-        let first_step = trace.acts.first().copied().unwrap_or(0);
+        let first_step = trace.act_positions().first().copied().unwrap_or(0);
         self.go_to(run, first_step);
         // `play_to` would jump over steps that all happen at one moment, as they can with R = W = 1.
         self.aim_at(Outcome::Reached(end), Vec::new());
@@ -240,8 +240,7 @@ pub(super) fn answer_between(run: &Run, before: u64, after: u64) -> Option<Strin
         return None;
     }
     let trace = run.recording().trace();
-    let between = usize::try_from(before).ok()?..usize::try_from(after).ok()?;
-    let events = trace.events.get(between)?.iter().rev();
+    let events = trace.events_between(before, after).iter().rev();
     let ended = |request: &RequestId| {
         let op = trace.op(*request)?;
         op.end.as_ref().filter(|end| before < end.position && end.position <= after)?;

@@ -47,7 +47,7 @@ impl Unit {
 
     /// The position after a step forward from `position`; `None` if nothing of this unit follows.
     pub(crate) fn forward(self, trace: &Trace, position: u64) -> Option<u64> {
-        (position + 1..=trace.events.len() as u64).find(|&at| self.ends_at(trace, at))
+        (position + 1..=trace.events().len() as u64).find(|&at| self.ends_at(trace, at))
     }
 
     /// The position after a step back from `position`; `None` if nothing of this unit comes before.
@@ -61,7 +61,7 @@ impl Unit {
     }
 
     fn ends_at(self, trace: &Trace, position: u64) -> bool {
-        let Some(event) = usize::try_from(position - 1).ok().and_then(|at| trace.events.get(at)) else {
+        let Some(event) = usize::try_from(position - 1).ok().and_then(|at| trace.events().get(at)) else {
             return false;
         };
         match self {

@@ -137,7 +137,7 @@ pub(crate) fn label(recording: &Recording, act: &Act) -> String {
 
 /// A short label for an action on one message.
 fn to_message(recording: &Recording, id: MessageId, deed: Deed) -> String {
-    let Some(message) = recording.trace().messages.get(id.0 as usize) else {
+    let Some(message) = recording.trace().messages().get(id.0 as usize) else {
         return format!("{} message {}", deed.name(), id.0);
     };
     let envelope = &message.envelope;

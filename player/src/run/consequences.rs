@@ -19,7 +19,7 @@ impl Run {
         while end <= limit && self.is_complete_after(limit) {
             end = end
                 .max(self.story().at(u64::MAX).position())
-                .max(self.recording().trace().acts.last().copied().unwrap_or(0));
+                .max(self.recording().trace().act_positions().last().copied().unwrap_or(0));
             // Late acks and the deletion of a hint come after their captions.
             for effect in [Effect::Requests, Effect::Handoffs] {
                 end = self.end_of(effect, end).unwrap_or(end);

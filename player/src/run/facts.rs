@@ -103,7 +103,7 @@ impl Run {
     pub(crate) fn existing(&self, selection: &Selection) -> Selection {
         let trace = self.recording().trace();
         let has_node = |node: &NodeId| self.has_node(*node);
-        let has_message = |id: &MessageId| (id.0 as usize) < trace.messages.len();
+        let has_message = |id: &MessageId| (id.0 as usize) < trace.messages().len();
         let has_request = |request: &RequestId| trace.op(*request).is_some();
         let mut selection = selection.clone();
         selection.node = selection.node.filter(has_node);
@@ -148,7 +148,7 @@ impl Run {
 
     /// The action that applies to a message: hold if it is in flight, release if it is held, and otherwise `None`.
     pub(crate) fn hold_or_release(&self, message: MessageId) -> Option<Deed> {
-        let record = self.recording().trace().messages.get(message.0 as usize)?;
+        let record = self.recording().trace().messages().get(message.0 as usize)?;
         let position = self.position();
         let has_ended = record.fate.is_some_and(|fate| fate.position <= position);
         let deed = if record.way(position).is_none() { Deed::Release } else { Deed::Hold };

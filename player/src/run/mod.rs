@@ -254,7 +254,7 @@ impl Run {
 
     /// The action that leads to a position.
     pub(crate) fn action_at(&self, position: u64) -> Option<&Act> {
-        let event = self.recording().trace().events.get(usize::try_from(position).ok()?.checked_sub(1)?)?;
+        let event = self.recording().trace().events().get(usize::try_from(position).ok()?.checked_sub(1)?)?;
         if let What::Act { act, .. } = &event.what { Some(act) } else { None }
     }
 
@@ -265,17 +265,17 @@ impl Run {
 
     /// The number of requests that have begun.
     pub(crate) fn requests_begun(&self) -> usize {
-        self.recording().trace().ops.partition_point(|op| op.start_at <= self.position())
+        self.recording().trace().ops().partition_point(|op| op.start_at <= self.position())
     }
 
     /// The number of requests that have ended. Only the latest are checked; all earlier ones count as ended.
     pub(crate) fn ended_requests(&self) -> usize {
         /// More requests than this are hardly ever in flight at a time.
         const LAST: usize = 256;
-        let ops = &self.recording().trace().ops;
+        let ops = self.recording().trace().ops();
         let begun = self.requests_begun();
         let old = begun.saturating_sub(LAST);
-        old + ops[old..begun].iter().filter(|op| op.end_by(self.position()).is_some()).count()
+        old + ops.range(old..begun).iter().filter(|op| op.end_by(self.position()).is_some()).count()
     }
 
     /// The number of events that can be simulated in no noticeable time.

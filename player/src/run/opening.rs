@@ -48,7 +48,7 @@ impl Run {
     pub(crate) fn drop_unseen_opening(&mut self, begun: u64) {
         let Some((_, at)) = self.opening_put() else { return };
         let Some(put) = self.last_step() else { return };
-        if self.recording().trace().acts.first().is_some_and(|first| *first <= begun) {
+        if self.recording().trace().act_positions().first().is_some_and(|first| *first <= begun) {
             return;
         }
         let mut recording = Recording::open(self.file_without_opening(), Vec::new());

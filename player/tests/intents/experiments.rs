@@ -95,7 +95,7 @@ fn experiment(jumps: bool, setting: Move, fault: &Fault, put: Move) -> TestCaseR
     rest_after(visitor, put)?;
     check_picture(&visitor.session)?;
     let said = caption(&visitor.session);
-    let hinted = visitor.session.recording().trace().ops.last().expect("it was sent").hinted.clone();
+    let hinted = visitor.session.recording().trace().ops().last().expect("it was sent").hinted.clone();
     prop_assert_eq!(said.contains(" hint"), !hinted.is_empty(), "{}", said);
 
     for next in fault.moves(Move::Restart, |_| Move::Heal) {

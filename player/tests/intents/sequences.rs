@@ -85,7 +85,7 @@ fn after_a_fault_a_setting_applies_and_the_caption_says_what_it_would_have_chang
     assert_says(&tuned, "The last put would instead have failed.");
     for between in [&[][..], &[Compare], &[Reload], &[Reload, Compare]] {
         let session = after(&[&tuned[..], between, &[Put("jam")]].concat());
-        let put = session.recording().trace().ops.last().unwrap();
+        let put = session.recording().trace().ops().last().unwrap();
         assert_ne!(put.end.as_ref().unwrap().outcome, OpOutcome::Ok, "{between:?}");
     }
 }
@@ -321,7 +321,7 @@ fn captions_explain_a_forward_a_new_client_and_the_problem() {
     assert_says(&[PutVia(3, "jam")], "A replica gives a write its version, so D forwarded it to ");
     assert_says(&[Cut(1), PutVia(0, "jam")], "Bob is a client on A’s side of the partition.");
     assert!(!caption(&after(&[Cut(1), PutVia(0, "jam"), GetVia(0)])).contains("is a client"));
-    assert_eq!(after(&[PutVia(2, "jam")]).recording().trace().ops.last().unwrap().client, Session::CLIENT);
+    assert_eq!(after(&[PutVia(2, "jam")]).recording().trace().ops().last().unwrap().client, Session::CLIENT);
     for moves in [&[][..], &[Put("jam"), StartOver], &[Put("jam"), StartOver, Reload]] {
         assert_says(moves, "One server can fail, so each key is stored on three.");
         assert!(after(moves).has_next());

@@ -15,11 +15,11 @@ fn an_act_in_the_past_opens_a_branch_and_keeps_the_old_future() {
     session.send_paused(put("cart", "eggs"));
     assert_eq!(session.branches().len(), 2);
     assert_eq!(session.position(), 3);
-    assert_eq!(session.recording().trace().ops.len(), 2);
+    assert_eq!(session.recording().trace().ops().len(), 2);
 
     session.send(Action::ChooseBranch(first));
     assert_eq!(session.recording().len(), len, "the old future is as it was");
-    assert_eq!(session.recording().trace().ops.len(), 1);
+    assert_eq!(session.recording().trace().ops().len(), 1);
     assert_eq!(session.position(), 2, "and stands where it was left");
 }
 
@@ -41,9 +41,9 @@ fn undo_takes_back_a_branch_and_then_the_act_before_it() {
     assert_eq!(session.branches().len(), 2);
     session.send(Intent::Undo);
     assert_eq!(session.branches().len(), 1);
-    assert_eq!((session.position(), session.recording().trace().ops.len()), (2, 1));
+    assert_eq!((session.position(), session.recording().trace().ops().len()), (2, 1));
     session.send(Intent::Undo);
-    assert_eq!((session.position(), session.recording().trace().ops.len()), (0, 0));
+    assert_eq!((session.position(), session.recording().trace().ops().len()), (0, 0));
     let refusal = session.handle(Intent::Undo).unwrap_err();
     assert!(refusal.reason().starts_with("Nothing to undo"), "{refusal}");
 }
@@ -121,5 +121,5 @@ fn runs_are_renamed_and_removed_and_the_last_one_stays() {
     assert_eq!(session.branches().len(), 1, "another one than that on the page");
     session.send(Intent::Undo);
     assert_eq!(session.branches().len(), 2, "the removal is taken back");
-    assert_eq!(session.recording().trace().ops.len(), 1);
+    assert_eq!(session.recording().trace().ops().len(), 1);
 }

@@ -72,7 +72,7 @@ fn a_step_and_a_way_past_the_end_go_as_far_as_they_say() {
     let end = session.time();
     session.send(Seek::Forward(Some(Unit::Round)));
     let at = session.position();
-    let woke = |at: u64| &session.recording().trace().events[usize::try_from(at).unwrap() - 1].what;
+    let woke = |at: u64| &session.recording().trace().event(at).unwrap().what;
     assert!(matches!(woke(at), ringside_sim::What::Woke(_, ringside_core::Wake::Gossip)));
     session.send(Seek::Back(Some(Unit::Round)));
     assert!(session.time() <= end, "there was none before: {}", session.time());
@@ -92,10 +92,10 @@ fn steps_by_message_and_by_request_end_where_they_say() {
     session.send(Seek::Forward(Some(Unit::Message)));
     let at = session.position();
     let trace = session.recording().trace();
-    assert!(trace.messages.iter().any(|message| message.fate.is_some_and(|fate| fate.position == at)));
+    assert!(trace.messages().iter().any(|message| message.fate.is_some_and(|fate| fate.position == at)));
     session.send(Seek::Start);
     session.send(Seek::Forward(Some(Unit::Request)));
-    let ended = session.recording().trace().ops[0].end.as_ref().map(|end| end.position);
+    let ended = session.recording().trace().ops()[0].end.as_ref().map(|end| end.position);
     assert_eq!(Some(session.position()), ended);
     session.send(Seek::Forward(Some(Unit::Request)));
     assert!(session.status().starts_with("No request follows"), "{}", session.status());

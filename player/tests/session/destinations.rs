@@ -64,7 +64,7 @@ fn a_step_by_request_goes_on_where_the_run_is_not_simulated_yet() {
     let known = session.recording().len();
     session.send(Seek::Position(known));
     session.send(Seek::Forward(Some(Unit::Request)));
-    let ends = session.recording().trace().ops.iter().filter_map(|op| Some(op.end.as_ref()?.position));
+    let ends = session.recording().trace().ops().iter().filter_map(|op| Some(op.end.as_ref()?.position));
     let next = ends.filter(|end| *end > known).min();
     assert_eq!((Some(session.position()), session.status()), (next, ""));
 }
@@ -84,7 +84,7 @@ fn a_request_far_ahead_is_reached_in_slices_and_none_after_the_last() {
         slices += 1;
     }
     assert!(slices > 5);
-    let ended = session.recording().trace().ops[0].end.as_ref().map(|end| end.position);
+    let ended = session.recording().trace().ops()[0].end.as_ref().map(|end| end.position);
     assert_eq!(Some(session.position()), ended);
     session.send(Seek::Forward(Some(Unit::Request)));
     while session.look_ahead(1_000) && session.head_on() {}

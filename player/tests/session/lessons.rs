@@ -86,14 +86,14 @@ fn where_nothing_moves_what_is_done_for_the_visitor_shows_its_answer() {
         for (number, stop) in lesson.stops.iter().enumerate() {
             session.send_still(Seek::NextStop);
             let asked =
-                session.recording().trace().ops.partition_point(|op| op.start_at <= session.position());
+                session.recording().trace().ops().partition_point(|op| op.start_at <= session.position());
             session.send_still(Action::SolveTask(number));
             assert_eq!(session.lesson_step(), number + 1, "{name}");
             let Some(Way::Deeds(deeds)) = stop.task.as_ref().map(|task| &task.way) else { continue };
             if !deeds.iter().any(|deed| matches!(deed.act, Act::Operation(_))) {
                 continue;
             }
-            let op = session.recording().trace().ops.get(asked).expect("it was asked");
+            let op = session.recording().trace().ops().get(asked).expect("it was asked");
             let answered = op.end.as_ref().map(|end| end.position);
             let next = session.spots().get(number + 1).copied().flatten().map(|spot| spot.position);
             let shown = answered.is_some_and(|end| end <= session.position());

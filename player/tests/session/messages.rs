@@ -8,7 +8,7 @@ use ringside_sim::{Deed, MessageId, Recording};
 
 /// The numbers of the writes to the node that the first write goes to.
 fn writes(session: &Session) -> Vec<MessageId> {
-    let messages = &session.recording().trace().messages;
+    let messages = session.recording().trace().messages();
     let write = |at: &usize| messages[*at].envelope.message.kind() == Kind::Write;
     let all: Vec<usize> = (0..messages.len()).filter(write).collect();
     let to = messages[all[0]].envelope.to;

@@ -21,7 +21,7 @@ fn watch(session: &mut Session) -> f64 {
 
 /// The position at which a request ended.
 fn end(session: &Session, op: usize) -> Option<u64> {
-    session.recording().trace().ops[op].end.as_ref().map(|end| end.position)
+    session.recording().trace().ops()[op].end.as_ref().map(|end| end.position)
 }
 
 #[test]
@@ -77,7 +77,7 @@ fn a_release_plays_until_what_was_held_has_arrived_or_shows_at_once() {
     assert!(!session.playing(), "a hold shows at once");
     session.send_still(put("cart", "milk"));
     let held: Vec<usize> = {
-        let messages = &session.recording().trace().messages;
+        let messages = session.recording().trace().messages();
         (0..messages.len()).filter(|at| messages[*at].travel.is_none()).collect()
     };
     assert!(!held.is_empty());
@@ -85,7 +85,7 @@ fn a_release_plays_until_what_was_held_has_arrived_or_shows_at_once() {
     assert!(session.playing());
     watch(&mut session);
     let arrived =
-        held.iter().map(|at| session.recording().trace().messages[*at].fate.map(|fate| fate.position));
+        held.iter().map(|at| session.recording().trace().messages()[*at].fate.map(|fate| fate.position));
     assert_eq!(Some(session.position()), arrived.max().flatten());
     let here = session.position();
     for act in [Act::Release(writes), Act::Crash(NodeId(1)), Act::Restart(NodeId(1)), Act::Heal] {
@@ -110,7 +110,7 @@ fn a_workload_plays_to_its_end_in_bounded_time_and_what_is_done_meanwhile_happen
     assert!(watch(&mut session) < 25_000.0);
     let caption = session.scene(&Default::default(), |scene| scene.caption().whole());
     assert!(caption.starts_with("The workload has ended. 200 requests: "), "{caption}");
-    let ended = session.recording().trace().ops.iter().filter(|op| op.end_by(session.position()).is_some());
+    let ended = session.recording().trace().ops().iter().filter(|op| op.end_by(session.position()).is_some());
     assert_eq!(ended.count(), 200);
 }
 

@@ -9,7 +9,7 @@ use ringside_sim::trace::OpKind;
 use ringside_sim::{Act, ConfigChange, NodeState};
 
 fn outcome(session: &Session, at: usize) -> Option<&'static str> {
-    session.recording().trace().ops[at].end_by(session.position()).map(|end| end.outcome.name())
+    session.recording().trace().ops()[at].end_by(session.position()).map(|end| end.outcome.name())
 }
 
 fn step_until_answered(session: &mut Session, op: usize) {
@@ -51,7 +51,7 @@ fn a_moment_between_two_events_is_kept() {
     session.send(Seek::Time(Time::from_micros(500)));
     assert_eq!((session.time(), session.position()), (Time::from_micros(500), 1));
     session.send_paused(get("cart"));
-    let op = &session.recording().trace().ops[1];
+    let op = &session.recording().trace().ops()[1];
     assert_eq!((op.start, &op.kind), (Time::from_micros(500), &OpKind::Get));
 }
 
@@ -86,7 +86,7 @@ fn a_setting_acts_from_the_next_request_on() {
     session.send(Action::Set(Setting::Quorum(Quorum::W, 3)));
     session.send_paused(put("cart", "eggs"));
     step_until_answered(&mut session, 1);
-    let replies = |at: usize| session.recording().trace().ops[at].end.as_ref().map(|end| end.replies.len());
+    let replies = |at: usize| session.recording().trace().ops()[at].end.as_ref().map(|end| end.replies.len());
     assert_eq!((replies(0), replies(1)), (Some(2), Some(3)));
 }
 

@@ -12,13 +12,13 @@ fn other_nodes_start_another_run_and_keep_the_old_one() {
     session.send_paused(put("cart", "milk"));
     session.send(Action::Restart(Restart::Nodes(2)));
     assert_eq!(session.recording().setup().names.len(), 2);
-    assert_eq!((session.position(), session.recording().trace().ops.len()), (0, 0));
+    assert_eq!((session.position(), session.recording().trace().ops().len()), (0, 0));
     let config = session.snapshot().config.clone();
     assert_eq!((config.n, config.r, config.w), (2, 2, 2));
     assert!(session.status().contains("N was lowered to 2"), "{}", session.status());
     session.send(Intent::Undo);
     assert_eq!(session.recording().setup().names.len(), 5);
-    assert_eq!(session.recording().trace().ops.len(), 1);
+    assert_eq!(session.recording().trace().ops().len(), 1);
 }
 
 #[test]

@@ -20,7 +20,7 @@ fn to_end(session: &mut Session) {
 /// The last request: its client, the name of its coordinator, its outcome, and the values that it returned.
 fn last(session: &Session) -> (String, String, &'static str, Vec<String>) {
     let recording = session.recording();
-    let op = recording.trace().ops.last().expect("there is one");
+    let op = recording.trace().ops().last().expect("there is one");
     let end = op.end.as_ref().expect("it has ended");
     let values = end.returned.iter().flat_map(|returned| returned.values());
     let mut values: Vec<String> = values.map(|value| value.as_str().to_owned()).collect();

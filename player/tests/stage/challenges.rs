@@ -118,7 +118,7 @@ fn every_step_of_a_counterexample_is_shown_even_if_no_time_passes() {
     while session.search_on() {}
     let seen = watch(&mut session);
     let trace = session.recording().trace();
-    assert_eq!(trace.time_of(trace.acts[0]), session.time());
+    assert_eq!(trace.time_of(trace.act_positions()[0]), session.time());
     for step in ["Another story", "Alice writes", "loses its disk"] {
         assert!(seen.iter().any(|seen| seen.caption.contains(step)), "{step}: {seen:?}");
     }

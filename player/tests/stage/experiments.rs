@@ -73,7 +73,7 @@ fn assert_shown(experiment: Experiment, before: &Snapshot, session: &Session, se
     let hints = |of: &Snapshot| {
         of.nodes.iter().any(|node| node.hints.owners().any(|owner| now.reachable(node.id, owner)))
     };
-    let ops = &session.recording().trace().ops;
+    let ops = session.recording().trace().ops();
     let new: Vec<_> = ops.iter().filter(|op| op.start_at > before.position).collect();
     assert!(new.iter().all(|op| op.end_by(now.position).is_some()), "a request is pending");
     if experiment == Crash {

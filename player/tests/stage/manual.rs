@@ -54,7 +54,7 @@ fn a_put_that_timed_out_looks_so_after_the_get_of_another_client() {
     act(&mut session, Act::Crash(NodeId(0)));
     act(&mut session, Act::Crash(NodeId(2)));
     put(&mut session, Some(NodeId(1)), "eggs");
-    assert_eq!(session.recording().trace().ops[1].end.as_ref().unwrap().outcome, OpOutcome::Unknown);
+    assert_eq!(session.recording().trace().ops()[1].end.as_ref().unwrap().outcome, OpOutcome::Unknown);
     session.send_still(Action::Ask(Request::get("cart").near("client 2".into(), vec![NodeId(4)])));
     for view in [StageView::RING, StageView::DATACENTERS] {
         let texts = texts(&session, view).join(" ");

@@ -39,7 +39,7 @@ fn root_hashes_are_those_that_the_nodes_send() {
         let (drawn, described) = (texts(&session, StageView::MERKLE), described(&session, StageView::MERKLE));
         let trace = session.recording().trace();
         let repairs = |note: &Note| matches!(note, Note::Synchronised { changed: true, .. });
-        let event = trace.events.iter().find(|event| event.notes.iter().any(repairs)).unwrap();
+        let event = trace.events().iter().find(|event| event.notes.iter().any(repairs)).unwrap();
         let What::Delivered(id) = event.what else { panic!("keys arrive in a message") };
         let (fresh, stale) = (trace.message(id).envelope.from, trace.message(id).envelope.to);
         let before =
@@ -47,7 +47,7 @@ fn root_hashes_are_those_that_the_nodes_send() {
         for (from, to) in [(fresh, stale), (stale, fresh)] {
             session.send(Seek::Position(before));
             session.send(Action::Act(ringside_sim::Act::Repair(from)));
-            let mut messages = session.recording().trace().messages.iter();
+            let mut messages = session.recording().trace().messages().iter();
             let sent =
                 messages.find(|message| message.sent_at == before + 1 && message.envelope.to == to).unwrap();
             let Message::Merkle { comparison: Comparison::Root(root), .. } = sent.envelope.message else {
@@ -126,7 +126,7 @@ fn a_counter_that_includes_other_keys_is_explained() {
     let mut session = open("playground");
     play_last_step(&mut session);
     jump(&mut session, Put);
-    let (dot, _) = session.recording().trace().ops.last().unwrap().dot.unwrap();
+    let (dot, _) = session.recording().trace().ops().last().unwrap().dot.unwrap();
     let (node, counter) = (session.recording().setup().name(dot.actor.node), dot.counter);
     let note = format!("{node}:{counter} is {node}’s write no. {counter}, counting all keys.");
     assert!(texts(&session, StageView::VERSIONS).contains(&note), "{note}");

@@ -100,7 +100,7 @@ fn the_ring_is_legible_in_every_built_in_scenario() {
     for (name, _) in builtins() {
         let mut session = open(name);
         session.run_on(3_000);
-        let ops = session.recording().trace().ops.iter().filter(|op| !op.is_of_workload()).take(8);
+        let ops = session.recording().trace().ops().iter().filter(|op| !op.is_of_workload()).take(8);
         let ends = ops.flat_map(|op| [op.start_at, op.end.as_ref().map_or(0, |end| end.position)]);
         let positions: BTreeSet<u64> =
             ends.chain((0..=4).map(|part| session.recording().len() * part / 4)).collect();

@@ -98,7 +98,8 @@ fn only_the_workbench_draws_the_ack_of_a_repair() {
     session.handle(Action::Experiment(Experiment::ReadRepair, "cart".to_owned(), Until::Outcome)).unwrap();
     session.simulate_all();
     let trace = session.recording().trace();
-    let ack = trace.messages.iter().position(|sent| sent.envelope.message.kind() == Kind::RepairAck).unwrap();
+    let ack =
+        trace.messages().iter().position(|sent| sent.envelope.message.kind() == Kind::RepairAck).unwrap();
     let ack = ringside_sim::MessageId(ack as u32);
     let travel = trace.message(ack).travel.unwrap();
     let halfway =

@@ -105,7 +105,7 @@ pub(super) fn untried_fault(run: &Recording, position: u64) -> Option<String> {
 
 fn last_request(run: &Recording, position: u64, governed: Governed) -> Option<&Op> {
     let requests = run.trace().requests();
-    let begun = &requests[..requests.partition_point(|op| op.start_at <= position)];
+    let begun = requests.range(..requests.partition_point(|op| op.start_at <= position));
     begun.iter().rfind(|op| governed.includes(op))
 }
 

@@ -4,8 +4,8 @@
 use super::writes::includes;
 use super::{before, succeeded};
 use crate::View;
-use ringside_core::node::outbox::{Outcome, Refusal};
 use ringside_core::{Content, Kind, NodeId, Siblings, Value, Version};
+use ringside_sim::Failure;
 use ringside_sim::trace::{OpEnd, OpKind};
 use ringside_sim::{Op, OpOutcome, Recording, Trace, What};
 use std::sync::Arc;
@@ -35,28 +35,6 @@ pub(crate) enum Flaw {
     MissedTombstone,
     /// A get missed a write that the previous get had returned.
     Older,
-}
-
-/// Why a request did not succeed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Failure {
-    /// The node that the client asked was down.
-    NodeDown,
-    /// No answer reached the client. See [`crashed_handler`].
-    Unanswered,
-    /// The node that the client asked probed the replicas for a live one. None replied, so the write was never forwarded.
-    NobodyReplied,
-    Refused(Refusal),
-    /// The coordinator's timeout expired with `have` of `need` responses.
-    TooFew {
-        have: u32,
-        need: u32,
-    },
-    /// A blocking read repair reached only `have` of `need` replicas.
-    NotRepaired {
-        have: u32,
-        need: u32,
-    },
 }
 
 impl<'a> Reply<'a> {
@@ -115,34 +93,10 @@ impl Flaw {
     }
 }
 
-impl Failure {
-    /// `None` unless the request has ended, and did not succeed.
-    pub(crate) fn of(trace: &Trace, op: &Op) -> Option<Self> {
-        let end = op.end.as_ref().filter(|end| end.outcome != OpOutcome::Ok)?;
-        let event = trace.event(end.position)?;
-        let Some((_, answer)) = event.answers.iter().find(|(request, _)| *request == op.request) else {
-            return Some(if matches!(event.what, What::GaveUp(_)) {
-                Self::Unanswered
-            } else {
-                Self::NodeDown
-            });
-        };
-        match answer.outcome {
-            Outcome::Refused(_) if op.coordinator.is_none() && !op.sent.is_empty() => {
-                Some(Self::NobodyReplied)
-            }
-            Outcome::Refused(refusal) => Some(Self::Refused(refusal)),
-            Outcome::TimedOut { have, need } => Some(Self::TooFew { have, need }),
-            Outcome::NotRepaired { have, need } => Some(Self::NotRepaired { have, need }),
-            Outcome::Stored(_) | Outcome::Found(_) => None,
-        }
-    }
-}
-
 /// The node that crashed while it had an [unanswered](Failure::Unanswered) request: its coordinator, or else the node that had yet
 /// to forward it.
 pub(crate) fn crashed_handler(trace: &Trace, op: &Op) -> Option<NodeId> {
-    let end = op.end.as_ref().filter(|_| Failure::of(trace, op) == Some(Failure::Unanswered))?;
+    let end = op.end.as_ref().filter(|_| matches!(op.failure(), Some(Failure::Unanswered(_))))?;
     let is_forwarded = op.sent.iter().any(|id| trace.message(*id).envelope.message.kind() == Kind::Forward);
     let (node, since) = op.coordinator.or((!is_forwarded).then_some((op.via, op.start_at)))?;
     let mut during = trace.acts().filter(|(position, _)| (since..end.position).contains(position));

@@ -1,6 +1,5 @@
 //! The beliefs behind a request: the nodes that it left out because its forwarder or its coordinator avoided or suspected them.
 
-use super::answer::Failure;
 use super::client::is_outdated;
 use super::delivery::{asks_only_needed, carried, fan_out, receivers, sent};
 use super::tally::Tally;
@@ -8,6 +7,7 @@ use super::writes::has;
 use crate::View;
 use ringside_core::node::outbox::Refusal;
 use ringside_core::{Kind, Level, NodeId, Quorum, Ring};
+use ringside_sim::Failure;
 use ringside_sim::{MessageRecord, Op};
 
 /// The beliefs on which one node has acted in a request. At least one of the lists has a node.
@@ -48,7 +48,7 @@ impl Beliefs {
     /// The beliefs that have made a request leave out a node, up to the view's position. The forwarder's come before the
     /// coordinator's.
     pub(crate) fn behind(view: &View<'_>, op: &Op) -> Vec<Self> {
-        let choices = [Choice::of_forwarder(view, op), Choice::of_coordinator(view, op)];
+        let choices = [Choice::of_forwarder(view, op), Choice::of_coordinator(op)];
         let mut made: Vec<Choice<'_>> =
             choices.into_iter().flatten().filter(|choice| choice.position <= view.position).collect();
         // A node whose probes go unanswered may coordinate the write itself. Only its later choice counts, even if that leaves out nobody.
@@ -81,17 +81,17 @@ impl<'a> Choice<'a> {
     fn of_forwarder(view: &View<'_>, op: &'a Op) -> Option<Self> {
         let (position, part) = match op.sent.first() {
             Some(first) => (view.trace().message(*first).sent_at, Part::Forwards),
-            None if lacks_nodes(view, op) => (op.end.as_ref()?.position, Part::Refuses),
+            None if lacks_nodes(op) => (op.end.as_ref()?.position, Part::Refuses),
             None => return None,
         };
         let is_before_coordination = op.coordinator.is_none_or(|(_, since)| position < since);
         is_before_coordination.then_some(Self { op, node: op.via, position, part })
     }
 
-    fn of_coordinator(view: &View<'_>, op: &'a Op) -> Option<Self> {
+    fn of_coordinator(op: &'a Op) -> Option<Self> {
         let (node, position) = op.coordinator?;
-        let part = match Failure::of(view.trace(), op) {
-            _ if lacks_nodes(view, op) => Part::Refuses,
+        let part = match op.failure() {
+            _ if lacks_nodes(op) => Part::Refuses,
             Some(Failure::Refused(_)) => return None,
             Some(_) | None => Part::Coordinates,
         };
@@ -187,7 +187,7 @@ impl<'a> Choice<'a> {
             !counts_apart || view.setup().centre(one) == view.setup().centre(other)
         };
         let has_run_out = self.op.end_by(view.position).is_some()
-            && matches!(Failure::of(view.trace(), self.op), Some(Failure::TooFew { .. }));
+            && matches!(self.op.failure(), Some(Failure::TooFew { .. }));
         let is_passed_over = |node: &NodeId| {
             let own_turn = asked.iter().find(|(other, _)| other == node).map(|(_, position)| *position);
             let mut earlier = asked.iter().filter(|(_, position)| own_turn.is_none_or(|own| *position < own));
@@ -202,7 +202,7 @@ impl<'a> Choice<'a> {
         if view.snapshot.config.quorum == Quorum::Sloppy {
             nodes.extend(self.spare_nodes(ring, &nodes));
         }
-        let short = match Failure::of(view.trace(), self.op) {
+        let short = match self.op.failure() {
             Some(Failure::Refused(Refusal::TooFewThere { centre, .. })) => {
                 view.setup().centres.get(centre as usize)
             }
@@ -236,11 +236,8 @@ impl<'a> Choice<'a> {
 }
 
 /// Whether a request is refused because too few nodes seem available.
-fn lacks_nodes(view: &View<'_>, op: &Op) -> bool {
-    matches!(
-        Failure::of(view.trace(), op),
-        Some(Failure::Refused(Refusal::TooFewNodes { .. } | Refusal::TooFewThere { .. }))
-    )
+fn lacks_nodes(op: &Op) -> bool {
+    matches!(op.failure(), Some(Failure::Refused(Refusal::TooFewNodes { .. } | Refusal::TooFewThere { .. })))
 }
 
 /// A node's index in a preference list. A fallback comes after all replicas.

@@ -32,7 +32,8 @@ impl Client {
 /// The recent actions up to the view's position, the latest first, each with its position and its request if it sends one.
 fn recent_actions<'a>(view: &View<'a>) -> impl Iterator<Item = (u64, &'a Act, Option<&'a Op>)> + use<'a> {
     let trace = view.trace();
-    let done = &trace.acts[..trace.acts.partition_point(|position| *position <= view.position)];
+    let done = &trace.act_positions()
+        [..trace.act_positions().partition_point(|position| *position <= view.position)];
     done.iter().rev().take(SEARCHED).filter_map(move |position| {
         let What::Act { act, request, .. } = &trace.event(*position)?.what else { return None };
         Some((*position, act, request.and_then(|request| trace.op(request))))

@@ -155,7 +155,7 @@ impl Exchange {
         wanted: impl Fn(&Envelope) -> bool,
     ) -> Option<MessageId> {
         let trace = view.trace();
-        let sent = trace.messages.partition_point(|message| message.sent_at <= view.position) as u32;
+        let sent = trace.messages().partition_point(|message| message.sent_at <= view.position) as u32;
         (0..sent)
             .rev()
             .take(recent)

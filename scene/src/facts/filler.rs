@@ -5,7 +5,7 @@ use ringside_sim::Recording;
 
 pub(crate) fn keys(recording: &Recording) -> impl ExactSizeIterator<Item = &Key> {
     // A trace begins with the puts of its filler.
-    recording.trace().ops.iter().take(recording.file().filler() as usize).map(|op| &op.key)
+    recording.trace().ops().iter().take(recording.file().filler() as usize).map(|op| &op.key)
 }
 
 /// Whether a request has preloaded a filler key.

@@ -145,8 +145,9 @@ impl Flow {
     pub(crate) fn has_losses(&self, view: &View<'_>) -> bool {
         let trace = view.trace();
         let fate = |id: &MessageId| trace.message(*id).fate;
-        let lost = &trace.lost
-            [..trace.lost.partition_point(|id| fate(id).is_some_and(|it| it.position <= view.position))];
+        let lost = trace.lost().range(
+            ..trace.lost().partition_point(|id| fate(id).is_some_and(|it| it.position <= view.position)),
+        );
         lost.last().and_then(fate).is_some_and(|fate| fate.at >= self.earliest(view.snapshot.at))
     }
 
@@ -166,7 +167,7 @@ impl Flow {
         let ends = self.samples.iter().skip(1).map(|(since, _)| index(*since)).chain([begun.len()]);
         let stretches = self.samples.iter().zip(ends);
         let sampled = stretches.flat_map(|((since, one_in), end)| one_in_each(index(*since)..end, *one_in));
-        sampled.map(|index| &begun[index]).filter(|op| op.is_of_workload()).collect()
+        sampled.filter_map(|index| begun.get(index)).filter(|op| op.is_of_workload()).collect()
     }
 
     fn sampled_background(&self, view: &View<'_>, kind: Kind, most: usize) -> Vec<MessageId> {

@@ -257,7 +257,10 @@ fn recently_written<'a>(view: &View<'a>) -> Vec<&'a Key> {
 
 /// The deletes among the latest actions before a position, however many requests a workload has sent since.
 fn scripted_deletes(trace: &Trace, position: u64) -> impl Iterator<Item = &Op> {
-    let actions = trace.acts[..trace.acts.partition_point(|at| *at < position)].iter().rev().take(SEARCHED);
+    let actions = trace.act_positions()[..trace.act_positions().partition_point(|at| *at < position)]
+        .iter()
+        .rev()
+        .take(SEARCHED);
     let request = |at: &u64| {
         let What::Act { request, .. } = trace.event(*at)?.what else { return None };
         trace.op(request?)

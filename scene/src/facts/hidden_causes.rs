@@ -1,11 +1,12 @@
 //! The causes of a request's outcome that its close-up does not show, since they lie before it or among the hidden requests.
 
-use super::answer::{Failure, missed};
+use super::answer::missed;
 use super::cause::Reach;
 use super::delivery::receivers;
 use super::writes::{has, includes, made, newest};
 use crate::View;
 use ringside_core::{Key, Kind, NodeId, Quorum, Refusal};
+use ringside_sim::Failure;
 use ringside_sim::faults::Fault;
 use ringside_sim::{Fate, Loss, Op, OpEnd, OpOutcome, Recording, Trace};
 
@@ -33,10 +34,8 @@ pub(crate) fn found_down(trace: &Trace, op: &Op) -> Vec<NodeId> {
 /// Whether a request has lacked a quorum that a sloppy one would have made up: when it failed, its coordinator could reach too few
 /// replicas, but enough other nodes.
 pub(crate) fn lacked_fallbacks(view: &View<'_>, op: &Op) -> bool {
-    let lacks_quorum = matches!(
-        Failure::of(view.trace(), op),
-        Some(Failure::TooFew { .. } | Failure::Refused(Refusal::TooFewNodes { .. }))
-    );
+    let lacks_quorum =
+        matches!(op.failure(), Some(Failure::TooFew { .. } | Failure::Refused(Refusal::TooFewNodes { .. })));
     let Some(end) = op.end.as_ref().filter(|_| lacks_quorum) else { return false };
     let level = view.trace().level(view.setup(), op);
     let (handler, since) = op.coordinator.unwrap_or((op.via, op.start_at));

@@ -21,8 +21,8 @@ impl HintState {
         if view.snapshot.position <= since || held.any(|(owner, _)| owner == hint.owner) {
             return Self::Held;
         }
-        let records = &view.trace().hints;
-        let later = records[records.partition_point(|record| record.position <= since)..].iter();
+        let records = view.trace().hints();
+        let later = records.range(records.partition_point(|record| record.position <= since)..).iter();
         let mut own = later.take_while(|record| record.position <= view.snapshot.position).filter(|record| {
             record.holder == hint.holder && record.owner == hint.owner && record.key == write.key
         });
@@ -33,7 +33,7 @@ impl HintState {
 /// The former member for which the sender of a handoff had kept its hints, before it readdressed them to the key's replicas.
 pub(crate) fn former_owner(view: &View<'_>, handoff: &MessageRecord) -> Option<NodeId> {
     let Message::Hint { hints, .. } = &handoff.envelope.message else { return None };
-    let records = &view.trace().hints;
+    let records = view.trace().hints();
     let earlier = records.iter().take(records.partition_point(|record| record.position <= handoff.sent_at));
     let own = earlier.rev().take(super::SEARCHED).filter(|record| {
         record.holder == handoff.envelope.from && hints.iter().any(|hint| hint.0 == record.key)

@@ -47,7 +47,7 @@ impl Schedule {
                 });
             } else if let What::Act { act: Act::StopWorkloads, .. } = event.what {
                 // A request may have been sent at the very time of the stop.
-                let last = trace.ops[..trace.ops.partition_point(|op| op.start_at <= here)].last();
+                let last = trace.ops().range(..trace.ops().partition_point(|op| op.start_at <= here)).last();
                 let end = last.map_or(event.at, |op| event.at.max(op.start + Span::from_micros(1)));
                 all.iter_mut().for_each(|it| it.times.end = it.times.end.min(end));
             }
@@ -195,8 +195,8 @@ pub fn scripted_playing_time(duration: Span) -> Span {
 /// change in every frame.
 pub(crate) fn watched_key(recording: &Recording, position: u64) -> Option<&Key> {
     let begins = recording.load_period(position)?.begins;
-    let ops = &recording.trace().ops;
-    ops[ops.partition_point(|op| op.start_at <= begins)..]
+    let ops = recording.trace().ops();
+    ops.range(ops.partition_point(|op| op.start_at <= begins)..)
         .iter()
         .find(|op| op.is_of_workload())
         .map(|op| &op.key)

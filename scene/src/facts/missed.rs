@@ -57,7 +57,7 @@ impl StaleCopy {
             op.is_preloaded() || end.is_some_and(|end| now.at.since(end.at) > timeout)
         };
         let mut due: BTreeMap<&Key, Vec<RequestId>> = BTreeMap::new();
-        for write in recording.trace().ops.iter().filter(|op| op.kind.is_write()).filter(is_due) {
+        for write in recording.trace().ops().iter().filter(|op| op.kind.is_write()).filter(is_due) {
             due.entry(&write.key).or_default().push(write.request);
         }
         let copy = |node, missed: (Key, Siblings)| {

@@ -75,7 +75,7 @@ pub(crate) fn before<'a>(
     key: &'a Key,
     position: u64,
 ) -> impl Iterator<Item = &'a Op> + Clone {
-    let begun = &trace.ops[..trace.ops.partition_point(|op| op.start_at < position)];
+    let begun = trace.ops().range(..trace.ops().partition_point(|op| op.start_at < position));
     begun.iter().rev().take(SEARCHED_OF_ALL_KEYS).filter(move |op| op.key == *key).take(SEARCHED)
 }
 
@@ -110,7 +110,7 @@ pub(crate) fn request_of(trace: &Trace, event: &Event) -> Option<RequestId> {
         | What::Waits(id)
         | What::Lost(id, _)
         | What::Act { act: Act::ToMessage { message: id, .. }, .. } => {
-            trace.messages.get(id.0 as usize)?.envelope.message.request()
+            trace.messages().get(id.0 as usize)?.envelope.message.request()
         }
         What::Woke(_, Wake::TimeLimit(request) | Wake::HalfTime(request))
         | What::GaveUp(request)

@@ -5,7 +5,7 @@ use super::delivery::{delivered, delivered_at};
 use crate::View;
 use ringside_core::{Exchange, Kind, Message, NodeId, Note, Pulse, Status};
 use ringside_sim::trace::MessageRecord;
-use ringside_sim::{Act, NodeSnapshot, Recording, Snapshot, Trace, What};
+use ringside_sim::{Act, NodeSnapshot, Recording, Slice, Snapshot, Trace, What};
 
 /// The most messages that are searched for those that informed a node. That is enough, since only small clusters draw them.
 const SEARCHED: usize = 600;
@@ -215,7 +215,7 @@ pub(crate) fn first_fault(recording: &Recording) -> Option<u64> {
     let is_fault = |position: &u64| {
         trace.event(*position).is_some_and(|event| !matches!(event.what, What::Act { act: Act::Note, .. }))
     };
-    Some(trace.acts.iter().copied().find(is_fault).unwrap_or(u64::MAX))
+    Some(trace.act_positions().iter().copied().find(is_fault).unwrap_or(u64::MAX))
 }
 
 /// The node whose liveness or membership an action changes, which gossip then spreads.
@@ -235,8 +235,8 @@ pub(crate) const fn member_of(act: &Act) -> Option<NodeId> {
 }
 
 /// The messages that have been sent by a position.
-pub(crate) fn sent_by(trace: &Trace, position: u64) -> &[MessageRecord] {
-    &trace.messages[..trace.messages.partition_point(|message| message.sent_at <= position)]
+pub(crate) fn sent_by(trace: &Trace, position: u64) -> Slice<'_, MessageRecord> {
+    trace.messages().range(..trace.messages().partition_point(|message| message.sent_at <= position))
 }
 
 /// The member's heartbeat counter in a gossip message. The receiver of a digest only compares its counters, and does not adopt

@@ -85,9 +85,7 @@ impl Progress {
     #[must_use]
     pub(crate) fn outline(view: &View<'_>, op: &Op) -> Option<Self> {
         let (coordinator, since) = op.coordinator.filter(|(_, since)| *since <= view.position)?;
-        let begin = usize::try_from(since.max(1) - 1).ok()?;
-        let end = usize::try_from(view.position).ok()?;
-        let events = view.trace().events.get(begin..end)?;
+        let events = view.trace().events_between(since.saturating_sub(1), view.position);
         let mut progress = Self { coordinator, need: 0, slots: Vec::new(), finished: false, crashed: false };
         for event in events {
             progress.record_event(view, op, event);

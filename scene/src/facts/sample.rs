@@ -13,7 +13,7 @@ use ringside_sim::{Act, Op, What};
 pub(crate) fn of_bar<'a>(view: &View<'a>, grid: Grid, bar: u64, kind: Option<RequestKind>) -> Option<&'a Op> {
     let begun = view.begun();
     let [from, to] = [bar, bar + 1].map(|edge| begun.partition_point(|op| op.start < grid.edge(edge)));
-    let ops = begun[from..to].iter();
+    let ops = begun.range(from..to).iter();
     match kind {
         Some(kind) => slowest(view, ops.filter(|op| op.kind.is_write() == (kind == RequestKind::Puts))),
         None => worst(view, ops),

@@ -9,7 +9,7 @@ use crate::View;
 use ringside_core::{Kind, Level, NodeId, Quorum, Span, Time};
 use ringside_sim::check::Staleness;
 use ringside_sim::faults::Fault;
-use ringside_sim::{Act, NodeState, Op, OpOutcome, What};
+use ringside_sim::{Act, NodeState, Op, OpOutcome, Slice, What};
 
 /// A failure that has no lasting cause is news for this long, which is the time to read about it.
 const RECENT_FAILURE: Span = Span::from_secs(2);
@@ -74,7 +74,7 @@ pub(crate) enum Course {
 struct Requests<'v, 'a> {
     view: &'v View<'a>,
     since: u64,
-    ops: &'a [Op],
+    ops: Slice<'a, Op>,
 }
 
 impl<'a> Situation<'a> {
@@ -83,7 +83,7 @@ impl<'a> Situation<'a> {
         let since = action.map_or_else(|| start_of_load(view), |(position, _)| position);
         let begun = view.begun();
         let requests =
-            Requests { view, since, ops: &begun[begun.partition_point(|op| op.start_at <= since)..] };
+            Requests { view, since, ops: begun.range(begun.partition_point(|op| op.start_at <= since)..) };
         let trouble = Trouble::of(view);
         let harm = match requests.failure(trouble.as_ref()) {
             // The stale gets of a partition last, and would take turns with its first timeouts.
@@ -271,7 +271,7 @@ impl<'a> Requests<'_, 'a> {
     /// Whether requests that were in flight at the latest action have failed, and each was at one of these nodes.
     fn has_lost_only_requests_at(&self, nodes: &[NodeId]) -> bool {
         let begun = self.view.begun();
-        let before = begun[..begun.len() - self.ops.len()].iter().rev().take(SAMPLE);
+        let before = begun.range(..begun.len() - self.ops.len()).iter().rev().take(SAMPLE);
         let mut lost = before.filter(|op| op.end_by(self.since).is_none() && self.has_failed(op)).peekable();
         lost.peek().is_some() && lost.all(|op| is_handled_by(op, nodes))
     }

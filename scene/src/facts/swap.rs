@@ -32,7 +32,7 @@ impl<'a> Swap<'a> {
         let trace = recording.trace();
         let latest = Time::ZERO + recording.setup().config.gossip?.times(ROUNDS);
         let early =
-            trace.messages.iter().take_while(|message| message.sent <= latest && message.sent_at < fault);
+            trace.messages().iter().take_while(|message| message.sent <= latest && message.sent_at < fault);
         let swaps = early.filter_map(|message| Self::begun_by(trace, message, fault));
         swaps.filter(Self::passes_on_counters).find(|swap| swap.is_undisturbed(trace))
     }
@@ -72,7 +72,8 @@ impl<'a> Swap<'a> {
             (line.node, [line.pulse, at_peer(line.node).unwrap_or(line.pulse)].map(|pulse| pulse.heartbeat))
         });
         let merged_at = [arrival(answer, fault)?, arrival(update, fault)?];
-        let next = trace.messages.iter().find(|message| message.sent_at > merged_at[1] && is_digest(message));
+        let next =
+            trace.messages().iter().find(|message| message.sent_at > merged_at[1] && is_digest(message));
         Some(Self {
             between: [digest.envelope.from, digest.envelope.to],
             messages: [digest, answer, update],
@@ -96,6 +97,6 @@ impl<'a> Swap<'a> {
                 && message.fate.is_some_and(|fate| meanwhile.contains(&fate.position));
             message.envelope.message.kind() == Kind::Gossip && (sends || receives) && !self.has(message)
         };
-        !trace.messages.iter().take_while(|message| message.sent_at < self.until).any(disturbs)
+        !trace.messages().iter().take_while(|message| message.sent_at < self.until).any(disturbs)
     }
 }

@@ -93,7 +93,7 @@ impl TooSoon {
 /// write if it had begun that much later. A read repair does not count, since the get itself may have caused it.
 pub(crate) fn arrives_just_after(trace: &Trace, write: &Op, get: &Op, delay: Span) -> bool {
     let Some(end) = &get.end else { return false };
-    trace.messages.iter().any(|sent| {
+    trace.messages().iter().any(|sent| {
         sent.travel.is_some_and(|way| (get.start..=end.at + delay).contains(&way.due))
             && !delivery::was_lost(sent)
             && sent.envelope.message.kind() != Kind::Repair

@@ -79,11 +79,11 @@ const LOSSES: usize = 256;
 /// The messages that are in flight, held, or lost and still fading, in the order of sending.
 #[must_use]
 pub fn under_way(view: &View<'_>) -> Vec<(MessageId, Stand)> {
-    let lost = &view.trace().lost;
+    let lost = view.trace().lost();
     let by_now =
         |id: &MessageId| view.trace().message(*id).fate.is_some_and(|fate| fate.position <= view.position);
-    let recent = &lost[..lost.partition_point(by_now)];
-    let recent = &recent[recent.len().saturating_sub(LOSSES)..];
+    let recent = lost.range(..lost.partition_point(by_now));
+    let recent = recent.range(recent.len().saturating_sub(LOSSES)..);
     let stand = |id: &MessageId| {
         let stand = Stand::of(view, view.trace().message(*id));
         (stand != Stand::Absent).then_some((*id, stand))

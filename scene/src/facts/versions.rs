@@ -202,9 +202,9 @@ impl Summary {
 
 /// The operations that have made a version so far, those of preloaded data first.
 pub(crate) fn writes<'a>(view: &View<'a>) -> impl DoubleEndedIterator<Item = &'a Op> {
-    let ops = &view.trace().ops;
+    let ops = view.trace().ops();
     let position = view.position;
-    let begun = &ops[..ops.partition_point(|op| op.start_at <= position)];
+    let begun = ops.range(..ops.partition_point(|op| op.start_at <= position));
     begun.iter().filter(move |op| op.dot.is_some_and(|(_, since)| since <= position))
 }
 

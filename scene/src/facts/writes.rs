@@ -96,7 +96,7 @@ pub(crate) fn includes(recording: &Recording, versions: &Siblings, write: &Op) -
 
 /// The simulated writes of a key that make their versions after the view's position. Empty if there are more than `most`.
 pub(crate) fn to_come<'a>(view: &View<'a>, key: &Key, most: usize) -> Vec<Write<'a>> {
-    let ops = &view.trace().ops;
+    let ops = view.trace().ops();
     // A write that has begun may still be on its way to its coordinator.
     let first = ops.partition_point(|op| op.start_at <= view.position).saturating_sub(most);
     let is_ahead = |op: &&Op| op.key == *key && op.dot.is_some_and(|(_, since)| since > view.position);
@@ -109,7 +109,7 @@ pub(crate) fn to_come<'a>(view: &View<'a>, key: &Key, most: usize) -> Vec<Write<
         held_by: Vec::new(),
         hinted_by: Vec::new(),
     };
-    let later = ops[first..].iter().take(super::SEARCHED).filter(is_ahead);
+    let later = ops.range(first..).iter().take(super::SEARCHED).filter(is_ahead);
     Some(later.take(most + 1).map(write).collect::<Vec<_>>())
         .filter(|all| all.len() <= most)
         .unwrap_or_default()

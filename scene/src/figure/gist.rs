@@ -119,7 +119,10 @@ impl Gist {
     /// have ended in this picture. This is quicker than a look at each moment of that run.
     #[must_use]
     pub fn may_precede(&self, end: &View<'_>) -> bool {
-        let Some(ops) = end.begun().get(..self.answers.len()) else { return false };
+        if end.begun().len() < self.answers.len() {
+            return false;
+        }
+        let ops = end.begun().range(..self.answers.len());
         let has_answer = |(op, own): (&Op, &Option<Answer>)| own.is_none() || *own == Answer::of(end, op);
         let has_quorum = |own: &Tally| {
             let op = ops.iter().rev().nth(own.age);

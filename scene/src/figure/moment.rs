@@ -339,8 +339,11 @@ impl<'a> Search<'a> {
     fn last_arrival(&self, op: &Op, end: &OpEnd, wanted: fn(&MessageRecord) -> bool) -> u64 {
         let trace = self.recording.trace();
         let sent = op.sent.iter().map(|id| trace.message(*id)).filter(|sent| wanted(sent));
-        let next =
-            trace.ops.iter().find(|next| next.start_at > end.position).map_or(u64::MAX, |next| next.start_at);
+        let next = trace
+            .ops()
+            .iter()
+            .find(|next| next.start_at > end.position)
+            .map_or(u64::MAX, |next| next.start_at);
         sent.filter_map(|sent| Some(sent.fate?.position))
             .filter(|position| *position < next && *position <= self.end)
             .fold(end.position, u64::max)

@@ -79,7 +79,7 @@ mod tests {
             ] {
                 let in_flight = run.snapshot(spot.position).under_way;
                 assert!(!in_flight.iter().any(|id| is_ack(run.trace().message(*id))), "{steps}");
-                assert!(run.trace().acts.get(2).is_none_or(|restart| spot.position < *restart));
+                assert!(run.trace().act_positions().get(2).is_none_or(|restart| spot.position < *restart));
             }
         }
     }

@@ -254,7 +254,7 @@ mod tests {
                     acts.push((2_000, get(&format!("r{}", via.0), *via)));
                 }
                 let run = Run::of(setup, acts);
-                for op in &run.recording.trace().ops {
+                for op in run.recording.trace().ops() {
                     let spare = if op.kind.is_write() { n - w } else { n - gets };
                     let ok = op.end.as_ref().unwrap().outcome == OpOutcome::Ok;
                     assert_eq!(

@@ -61,10 +61,9 @@ impl Sentence {
 /// The `say` text of the latest scenario step that has one, up to the view's position.
 #[must_use]
 pub fn said<'a>(view: &View<'a>) -> Option<&'a str> {
-    let happened = usize::try_from(view.position).ok()?;
-    let events = view.trace().events.get(..happened)?;
+    let done = view.trace().acts().filter(|(position, _)| *position <= view.position);
     let steps = &view.recording.scenario().steps;
-    events.iter().rev().find_map(|event| {
+    done.rev().find_map(|(_, event)| {
         let What::Act { step: Some(step), .. } = event.what else { return None };
         steps.get(step as usize)?.say.as_deref()
     })

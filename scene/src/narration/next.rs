@@ -138,7 +138,7 @@ mod tests {
             let run = run(name);
             for position in 0..run.len() {
                 let next = view_at(&run, position, Next::of);
-                let event = &run.trace().events[position as usize];
+                let event = &run.trace().events()[position as usize];
                 let told = |sure: &Sure| sure.at == event.at;
                 let predicted = match event.what {
                     What::Delivered(id) | What::Lost(id, _) | What::Waits(id) => {

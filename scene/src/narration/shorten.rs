@@ -29,7 +29,7 @@ pub(crate) fn value(trace: &Trace, value: &str, most: usize) -> String {
 /// The short form of a value that a workload has written. In a run without a workload, such a value is a user's own text.
 pub(crate) fn of_workload(trace: &Trace, value: &str) -> Option<String> {
     let starts_workload = |event: &Event| matches!(event.what, What::Act { act: Act::Workload(_), .. });
-    Workload::short_value(value).filter(|_| trace.events.iter().any(starts_workload))
+    Workload::short_value(value).filter(|_| trace.events().iter().any(starts_workload))
 }
 
 /// The fewest cells, up to `most`, in which whole words tell a value from the run's other recent values. `None` if they need more.
@@ -43,7 +43,7 @@ fn rivals<'a>(trace: &'a Trace, value: &str) -> Vec<&'a str> {
 }
 
 fn recent(trace: &Trace) -> impl Iterator<Item = &str> + Clone {
-    let latest = trace.ops.iter().rev().take(RIVALS);
+    let latest = trace.ops().iter().rev().take(RIVALS);
     latest.filter_map(|op| if let OpKind::Put(value) = &op.kind { Some(value.as_str()) } else { None })
 }
 

@@ -135,7 +135,7 @@ fn concerns(trace: &Trace, event: &Event, node: NodeId) -> bool {
         // A partition concerns the nodes that it does not name, too.
         What::Act { act: Act::Partition(_), .. } => true,
         What::Act { act: Act::ToMessage { message, .. }, .. } => {
-            let envelope = trace.messages.get(message.0 as usize).map(|record| &record.envelope);
+            let envelope = trace.messages().get(message.0 as usize).map(|record| &record.envelope);
             envelope.is_some_and(|envelope| envelope.from == node || envelope.to == node)
         }
         What::Act { act, .. } => {
@@ -231,13 +231,13 @@ impl Sifted {
         filter: &Filter,
         is_shown: impl Fn(&Event) -> bool,
     ) -> &[u64] {
-        if self.run != run || self.filter != *filter || self.looked_at > trace.events.len() {
+        if self.run != run || self.filter != *filter || self.looked_at > trace.events().len() {
             *self = Self { filter: filter.clone(), run, ..Self::default() };
         }
-        let new = trace.events[self.looked_at..].iter().zip(self.looked_at as u64 + 1..);
+        let new = trace.events().range(self.looked_at..).iter().zip(self.looked_at as u64 + 1..);
         self.positions
             .extend(new.filter(|(event, _)| is_shown(event) && filter.takes(trace, event)).map(|(_, at)| at));
-        self.looked_at = trace.events.len();
+        self.looked_at = trace.events().len();
         &self.positions
     }
 }
@@ -301,12 +301,13 @@ mod tests {
         let trace = run.recording.trace();
         let filter = Filter { topic: Some(Topic::Requests), ..Filter::default() };
         let mut sifted = Sifted::default();
-        let mut early = trace.clone();
-        early.events.truncate(3);
-        assert_eq!(sifted.follow(0, &early, &filter), [1]);
+        let mut early = Recording::open(run.recording.file().clone(), Vec::new());
+        early.run(3);
+        let early = early.trace();
+        assert_eq!(sifted.follow(0, early, &filter), [1]);
         let all = sifted.follow(0, trace, &filter).to_vec();
         assert_eq!(all, Sifted::default().follow(0, trace, &filter));
         assert!(all.len() >= 4, "two questions and two answers: {all:?}");
-        assert_eq!(sifted.follow(1, &early, &filter), [1], "another run is looked at anew");
+        assert_eq!(sifted.follow(1, early, &filter), [1], "another run is looked at anew");
     }
 }

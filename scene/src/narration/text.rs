@@ -409,11 +409,13 @@ pub(crate) fn timestamp(recording: &Recording, write: &Op) -> Option<String> {
     /// How many requests on either side of the write count as nearby. It bounds the cost in a long run.
     const NEAR: usize = 32;
     let order = recording.write_order();
-    let ops = &recording.trace().ops;
+    let ops = recording.trace().ops();
     let own = order.timestamp(write)?.as_micros();
     let at = usize::try_from(write.request.0).ok()?;
-    let near =
-        ops[at.saturating_sub(NEAR)..(at + NEAR).min(ops.len())].iter().filter(|op| op.key == write.key);
+    let near = ops
+        .range(at.saturating_sub(NEAR)..(at + NEAR).min(ops.len()))
+        .iter()
+        .filter(|op| op.key == write.key);
     let others = near.filter_map(|op| Some(order.timestamp(op)?.as_micros())).filter(|other| *other != own);
     let is_enough = |unit: &u64| others.clone().all(|other| other / unit != own / unit);
     let coarse = [MINUTE, SECOND].into_iter().filter(|_| own >= MINUTE);

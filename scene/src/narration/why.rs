@@ -82,10 +82,9 @@ fn aside(view: &View<'_>, position: u64) -> String {
 
 /// The position right after the latest action before `position` for which `is` holds.
 fn latest_action(view: &View<'_>, position: u64, is: impl Fn(&Act) -> bool) -> Option<u64> {
-    let before = usize::try_from(position).ok()?;
-    let events = view.trace().events.get(..before)?;
-    let found = events.iter().rposition(|event| matches!(&event.what, What::Act { act, .. } if is(act)))?;
-    u64::try_from(found).ok().map(|found| found + 1)
+    let mut done = view.trace().acts().filter(|(at, _)| *at <= position);
+    let (at, _) = done.rfind(|(_, event)| matches!(&event.what, What::Act { act, .. } if is(act)))?;
+    Some(at)
 }
 
 /// The position of the latest action that held a message back, up to `position`: an action on this one message, or else a `hold`

@@ -2,7 +2,7 @@
 //! share them.
 
 use crate::View;
-use crate::facts::answer::{Failure, Flaw, crashed_handler};
+use crate::facts::answer::{Flaw, crashed_handler};
 use crate::facts::cause::Freshness;
 use crate::facts::delivery;
 use crate::facts::harm::{Effect, Harm, Mechanism};
@@ -13,6 +13,7 @@ use crate::narration::narrate::Sentence;
 use crate::narration::text;
 use ringside_core::node::outbox::Refusal;
 use ringside_core::{Level, NodeId, Note, RequestId, Value};
+use ringside_sim::Failure;
 use ringside_sim::check::{Removal, Staleness};
 use ringside_sim::{Op, Trace};
 
@@ -36,60 +37,56 @@ impl Flaw {
     }
 }
 
-impl Failure {
-    /// Why `op` failed, such as `only 1 of 2 acks`. With `verb` the text is a whole clause, for a caption:
-    /// `only 1 of 2 acks arrived`.
-    pub(crate) fn clause(self, view: &View<'_>, op: &Op, verb: bool) -> String {
-        // Under a strict quorum, a node that stores a hint sends an ack that does not count, and so does a replica whose
-        // datacenter the level needs no more from. The text then says "counted", since more responses than that have arrived.
-        let is_uncounted = |node| op.end.as_ref().is_some_and(|end| !end.replies.contains(&node));
-        let mut holders = op.hinted.iter().map(|(hint, _)| hint.holder);
-        let has_other_acks =
-            holders.any(|node| is_uncounted(node) && op.coordinator.is_some_and(|(it, _)| it != node));
-        let arrived = match (verb, has_other_acks || delivery::has_uncounted_response(view.trace(), op)) {
+/// Why `op` failed, such as `only 1 of 2 acks`. With `verb` the text is a whole clause, for a caption:
+/// `only 1 of 2 acks arrived`.
+pub(crate) fn failure_clause(failure: Failure, view: &View<'_>, op: &Op, verb: bool) -> String {
+    // Under a strict quorum, a node that stores a hint sends an ack that does not count, and so does a replica whose
+    // datacenter the level needs no more from. The text then says "counted", since more responses than that have arrived.
+    let is_uncounted = |node| op.end.as_ref().is_some_and(|end| !end.replies.contains(&node));
+    let mut holders = op.hinted.iter().map(|(hint, _)| hint.holder);
+    let has_other_acks =
+        holders.any(|node| is_uncounted(node) && op.coordinator.is_some_and(|(it, _)| it != node));
+    let arrived = match (verb, has_other_acks || delivery::has_uncounted_response(view.trace(), op)) {
+        (false, _) => "",
+        (true, false) => " arrived",
+        (true, true) => " counted",
+    };
+    let unit = if op.kind.is_write() { "acks" } else { "replies" };
+    let only = |have: u32| if have == 0 { "" } else { "only " };
+    // Without the word "required", readers would take `need` for N.
+    let available = |have: u32, need: u32| {
+        let is = match (verb, have) {
             (false, _) => "",
-            (true, false) => " arrived",
-            (true, true) => " counted",
+            (true, 1) => "is ",
+            (true, _) => "are ",
         };
-        let unit = if op.kind.is_write() { "acks" } else { "replies" };
-        let only = |have: u32| if have == 0 { "" } else { "only " };
-        // Without the word "required", readers would take `need` for N.
-        let available = |have: u32, need: u32| {
-            let is = match (verb, have) {
-                (false, _) => "",
-                (true, 1) => "is ",
-                (true, _) => "are ",
-            };
-            format!("{}{have} of {need} required replicas {is}available", only(have))
-        };
-        match self {
-            Self::NodeDown => format!("node {} is down", view.name(op.via)),
-            Self::Unanswered => match crashed_handler(view.trace(), op) {
-                Some(node) if verb => format!("node {} crashed before it could answer", view.name(node)),
-                Some(_) if op.coordinator.is_some() => {
-                    "the coordinator crashed before it answered".to_owned()
-                }
-                Some(_) | None => "the client got no answer".to_owned(),
-            },
-            Self::NobodyReplied => "no replica replied in time".to_owned(),
-            Self::TooFew { have, need } => {
-                let datacenters =
-                    if have > 0 { too_few_from(view, op).unwrap_or_default() } else { String::new() };
-                format!("{}{have} of {need} {unit}{arrived}{datacenters}", only(have))
-            }
-            Self::NotRepaired { have, need } => {
-                format!("read repair reached {}{have} of {need} replicas", only(have))
-            }
-            Self::Refused(Refusal::TooFewNodes { have, need }) => available(have, need),
-            Self::Refused(Refusal::TooFewThere { centre, have, need }) => {
-                let there =
-                    view.setup().centres.get(centre as usize).map_or("its datacenter", |centre| &centre.name);
-                format!("{} in {there}", available(have, need))
-            }
-            Self::Refused(Refusal::ContextOfAnotherKey) => "its context belongs to another key".to_owned(),
-            Self::Refused(Refusal::ContextFromNowhere) => {
-                "its context has writes that were never made".to_owned()
-            }
+        format!("{}{have} of {need} required replicas {is}available", only(have))
+    };
+    match failure {
+        Failure::NodeDown => format!("node {} is down", view.name(op.via)),
+        Failure::Unanswered(_) => match crashed_handler(view.trace(), op) {
+            Some(node) if verb => format!("node {} crashed before it could answer", view.name(node)),
+            Some(_) if op.coordinator.is_some() => "the coordinator crashed before it answered".to_owned(),
+            Some(_) | None => "the client got no answer".to_owned(),
+        },
+        Failure::NobodyReplied(_) => "no replica replied in time".to_owned(),
+        Failure::TooFew { have, need } => {
+            let datacenters =
+                if have > 0 { too_few_from(view, op).unwrap_or_default() } else { String::new() };
+            format!("{}{have} of {need} {unit}{arrived}{datacenters}", only(have))
+        }
+        Failure::NotRepaired { have, need } => {
+            format!("read repair reached {}{have} of {need} replicas", only(have))
+        }
+        Failure::Refused(Refusal::TooFewNodes { have, need }) => available(have, need),
+        Failure::Refused(Refusal::TooFewThere { centre, have, need }) => {
+            let there =
+                view.setup().centres.get(centre as usize).map_or("its datacenter", |centre| &centre.name);
+            format!("{} in {there}", available(have, need))
+        }
+        Failure::Refused(Refusal::ContextOfAnotherKey) => "its context belongs to another key".to_owned(),
+        Failure::Refused(Refusal::ContextFromNowhere) => {
+            "its context has writes that were never made".to_owned()
         }
     }
 }

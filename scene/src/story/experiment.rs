@@ -167,8 +167,8 @@ impl Performed {
 
     /// The requests that were sent during the experiment, without those of workloads.
     pub(crate) fn ops(self, recording: &Recording) -> Vec<&Op> {
-        let ops = &recording.trace().ops;
-        let within = ops[ops.partition_point(|op| op.start_at < self.begins)..].iter();
+        let ops = recording.trace().ops();
+        let within = ops.range(ops.partition_point(|op| op.start_at < self.begins)..).iter();
         within.take_while(|op| op.start_at < self.ends).filter(|op| !op.is_of_workload()).collect()
     }
 }

@@ -1,15 +1,15 @@
 //! The caption of a request that did not succeed. It names what made the request fail before anything else that happened.
 
 use crate::View;
-use crate::facts::answer::Failure;
 use crate::facts::belief::Beliefs;
 use crate::narration::narrate::Sentence;
 use crate::narration::{close_up, text, wording};
+use ringside_sim::Failure;
 use ringside_sim::Op;
 
 pub(super) fn failed(view: &View<'_>, op: &Op) -> Sentence {
     // No choice of replicas makes a client go without any answer.
-    let is_answered = Failure::of(view.trace(), op) != Some(Failure::Unanswered);
+    let is_answered = !matches!(op.failure(), Some(Failure::Unanswered(_)));
     let beliefs = beliefs_behind_outcome(view, op).filter(|_| is_answered);
     Sentence::new(format!("The {} failed.", op.kind.name()), cause(view, op))
         .and(&beliefs.unwrap_or_default())
@@ -25,12 +25,12 @@ pub(super) fn timed_out(view: &View<'_>, op: &Op) -> Sentence {
 
 /// Why a request has failed, as a clause.
 pub(super) fn cause_of_failure(view: &View<'_>, op: &Op) -> Option<String> {
-    let failure = Failure::of(view.trace(), op)?;
+    let failure = op.failure()?;
     Some(if matches!(failure, Failure::NodeDown) {
         // Enough replicas may be up, so the caption says why they were not asked.
         format!("it was sent only to {}, which is down", view.name(op.via))
     } else {
-        failure.clause(view, op, true)
+        wording::failure_clause(failure, view, op, true)
     })
 }
 

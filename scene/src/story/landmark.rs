@@ -173,7 +173,7 @@ fn after_actions(telling: &Telling, actions: usize) -> u64 {
 
 /// The last position before the first action after `position`, or the end.
 fn before_next_action(telling: &Telling, position: u64) -> u64 {
-    let acts = &telling.run().trace().acts;
+    let acts = &telling.run().trace().act_positions();
     acts.get(acts.partition_point(|action| *action <= position)).map_or(telling.run().len(), |next| next - 1)
 }
 

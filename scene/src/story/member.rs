@@ -73,7 +73,8 @@ impl Story {
         let is_ahead = |message: &&MessageRecord| message.fate.is_some_and(|fate| fate.position > from);
         let Some(news) = member.news else {
             let sent = news::sent_by(trace, to);
-            let recent = &sent[news::sent_by(trace, from).len().saturating_sub(IN_FLIGHT).min(sent.len())..];
+            let recent =
+                sent.range(news::sent_by(trace, from).len().saturating_sub(IN_FLIGHT).min(sent.len())..);
             let swap = Swap::opening(recording);
             let is_shown = |message: &&MessageRecord| match &swap {
                 Some(swap) if message.sent_at < swap.until => swap.has(message),

@@ -29,7 +29,7 @@ impl Opening {
     /// The opening of a run; `None` unless the run's last request is a write that has ended. Preloaded data is no request.
     #[must_use]
     pub fn of(recording: &Recording) -> Option<Self> {
-        let put = recording.trace().ops.last().filter(|op| op.kind.is_write() && !op.is_preloaded())?;
+        let put = recording.trace().ops().last().filter(|op| op.kind.is_write() && !op.is_preloaded())?;
         let get = Operation {
             id: recording.next_op_id(),
             client: Race::READER.to_owned(),

@@ -3,7 +3,7 @@
 use super::requests::repaired;
 use super::{Scene, Subject, Waypoint, answers, requests};
 use crate::View;
-use crate::facts::answer::{Failure, Flaw};
+use crate::facts::answer::Flaw;
 use crate::facts::belief::Beliefs;
 use crate::facts::harm::Harm;
 use crate::facts::progress::Progress;
@@ -12,6 +12,7 @@ use crate::facts::{delivery, probe};
 use crate::narration::narrate::Sentence;
 use crate::narration::text::{self, few};
 use ringside_core::{Kind, NodeId, ReadRepair, Span, Versions};
+use ringside_sim::Failure;
 use ringside_sim::lesson::Spot;
 use ringside_sim::{Op, OpOutcome, Recording, plural};
 
@@ -74,7 +75,7 @@ pub(super) fn phases(recording: &Recording, op: &Op) -> Vec<(Phase, Spot)> {
     let mut phases = vec![(Phase::Asks, before)];
     let Some(end) = &op.end else { return phases };
     let coordinated = op.coordinator.map(|(_, since)| since).filter(|since| *since <= end.position);
-    let is_refused = matches!(Failure::of(trace, op), Some(Failure::Refused(_)));
+    let is_refused = matches!(op.failure(), Some(Failure::Refused(_)));
     if let Some(since) = coordinated.filter(|_| !is_refused) {
         let between = || arrivals(|_| true).filter(|position| (since + 1..end.position).contains(position));
         phases.extend(writes.then_some((Phase::Preference, before)));

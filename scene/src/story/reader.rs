@@ -214,7 +214,7 @@ impl Reader {
             Act::Repair(_) => return self.exchange(trace, event, 0).or(Some(Subject::Cluster)),
             Act::Release(_) => {
                 let released = trace
-                    .messages
+                    .messages()
                     .iter()
                     .rev()
                     .filter(|message| message.travel.is_some_and(|way| way.from_at == self.position));
@@ -372,7 +372,7 @@ fn sent(trace: &Trace, event: &Event, kind: Kind) -> impl Iterator<Item = Messag
 /// Whether any node holds a hint at a position.
 fn holds_hints(trace: &Trace, position: u64) -> bool {
     let mut held = BTreeSet::new();
-    for record in trace.hints.iter().take_while(|record| record.position <= position) {
+    for record in trace.hints().iter().take_while(|record| record.position <= position) {
         let hint = (record.holder, record.owner, &record.key);
         if matches!(record.fact, HintFact::Stored { .. } | HintFact::Returned) {
             held.insert(hint);

@@ -1,11 +1,12 @@
 //! The requirements of a challenge in words: why each is met or not, and where it fails.
 
 use super::violation::Violation;
-use crate::facts::answer::{self, Failure, Flaw, Reply};
+use crate::facts::answer::{self, Flaw, Reply};
 use crate::facts::writes::{Defeat, newest};
 use crate::narration::{text, wording};
 use crate::{Selection, View};
 use ringside_core::Versions;
+use ringside_sim::Failure;
 use ringside_sim::challenge::{Attempt, Challenge, Need, Standing};
 use ringside_sim::{Claim, Expected, Op, OpOutcome, Recording, Verdict};
 use std::ops::RangeInclusive;
@@ -71,7 +72,7 @@ impl Requirement {
 /// The positions to replay for a failure at `end`. They begin just before the request `first`, or else just before the last
 /// action up to `end`.
 fn lead_up(run: &Recording, first: Option<&Op>, end: u64) -> RangeInclusive<u64> {
-    let action = || run.trace().acts.iter().copied().rfind(|position| *position <= end);
+    let action = || run.trace().act_positions().iter().copied().rfind(|position| *position <= end);
     first.map(|op| op.start_at).or_else(action).unwrap_or(0).min(end).saturating_sub(1)..=end
 }
 
@@ -137,7 +138,7 @@ fn whose(op: &Op) -> String {
 
 fn of_request(view: &View<'_>, op: &Op, expected: &Expected) -> Option<String> {
     let Expected::Operation { outcome, values, replies, .. } = expected else { return None };
-    if let Some(failure) = Failure::of(view.trace(), op) {
+    if let Some(failure) = op.failure() {
         let did = if Flaw::of(view.recording, op) == Some(Flaw::TimedOut) { "timed out" } else { "failed" };
         let is_unwanted = outcome.is_none_or(|outcome| outcome == OpOutcome::Ok);
         let spares_fallback = matches!(failure, Failure::TooFew { .. })
@@ -148,8 +149,9 @@ fn of_request(view: &View<'_>, op: &Op, expected: &Expected) -> Option<String> {
         } else {
             ""
         };
-        return is_unwanted
-            .then(|| format!("{} {did}: {}.{rule}", whose(op), failure.clause(view, op, true)));
+        return is_unwanted.then(|| {
+            format!("{} {did}: {}.{rule}", whose(op), wording::failure_clause(failure, view, op, true))
+        });
     }
     match (Reply::of(op)?, outcome.unwrap_or(OpOutcome::Ok), values, replies) {
         (Reply::Found(found), OpOutcome::Ok, Some(wanted), None) => {

@@ -108,7 +108,7 @@ mod tests {
             let snapshot = &run.snapshot(position);
             let selection = &Selection::default();
             let view = View { recording: &run, snapshot, position, now: run.ended(), selection };
-            assert_eq!(view.skipped_since(run.trace().acts[2], None).as_deref(), said, "{window}");
+            assert_eq!(view.skipped_since(run.trace().act_positions()[2], None).as_deref(), said, "{window}");
         }
     }
 }

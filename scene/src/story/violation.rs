@@ -171,7 +171,7 @@ fn evidence(recording: &Recording, judgement: &Judgement, position: u64) -> Opti
             let lacks = |node: &NodeId| snapshot.nodes[node.index()].store.get(&write.key).is_none();
             snapshot.owners(&write.key).iter().filter(|node| judgement.nodes.contains(node)).any(lacks)
         };
-        trace.ops.iter().filter(|op| judgement.ops.contains(&op.id)).filter(is_missing).collect()
+        trace.ops().iter().filter(|op| judgement.ops.contains(&op.id)).filter(is_missing).collect()
     };
     preloaded.iter().map(|write| write.request).min_by_key(|write| filler::is_put(recording, *write))
 }

@@ -129,7 +129,7 @@ impl Scene<'_> {
     fn is_plain_success(&self, caption: &Sentence) -> bool {
         let view = &self.view;
         let then = View { position: self.beat.position, ..*view };
-        let latest = view.trace().acts.iter().rfind(|position| **position <= view.position);
+        let latest = view.trace().act_positions().iter().rfind(|position| **position <= view.position);
         view.op().filter(|op| Some(&op.start_at) == latest).is_some_and(|op| {
             self.presentation.tune.is_empty()
                 && requests::is_plain_success(view, op)
@@ -139,7 +139,7 @@ impl Scene<'_> {
 
     /// The author's caption for the latest step that has run, with its Markdown styles.
     pub(crate) fn latest_says(&self) -> Option<Styled> {
-        let acts = &self.view.trace().acts;
+        let acts = &self.view.trace().act_positions();
         let latest = acts[..acts.partition_point(|position| *position <= self.view.position)].last()?;
         let What::Act { step, .. } = self.view.trace().event(*latest)?.what else { return None };
         self.step_says(step?)

@@ -173,9 +173,9 @@ fn unknown_version(history: &History<'_>, node: NodeId, key: &Key) -> Finding {
 
 /// The operation that made a write of a key.
 fn writer<'a>(evidence: Evidence<'a>, key: &Key, write: WriteId) -> Option<&'a Op> {
-    let first = || evidence.trace.ops.iter().find(|op| op.key == *key && op.write == Some(write));
+    let first = || evidence.trace.ops().iter().find(|op| op.key == *key && op.write == Some(write));
     let again = || {
-        let mut again = evidence.trace.again.iter().filter(|(_, id)| **id == write);
+        let mut again = evidence.trace.repeated_writes().iter().filter(|(_, id)| **id == write);
         again.find_map(|((request, _), _)| evidence.trace.op(*request).filter(|op| op.key == *key))
     };
     first().or_else(again)

@@ -105,8 +105,8 @@ impl<'a> Copies<'a> {
             copies.arrivals.entry(node).or_default().insert(op.request, None);
         }
         let happened = usize::try_from(evidence.position).unwrap_or(usize::MAX);
-        let mut hints = evidence.trace.hints.iter().peekable();
-        for (position, event) in (1..).zip(evidence.trace.events.iter().take(happened)) {
+        let mut hints = evidence.trace.hints().iter().peekable();
+        for (position, event) in (1..).zip(evidence.trace.events().iter().take(happened)) {
             copies.position = position;
             if let What::Act { act, .. } = &event.what {
                 copies.act(act, event.at);
@@ -194,7 +194,7 @@ impl<'a> Copies<'a> {
                 .map_or(NodeId::default(), |op| op.via),
             What::Waits(_) | What::Lost(..) | What::GaveUp(_) => return,
         };
-        let acted = self.evidence.trace.acted.get(&position);
+        let acted = self.evidence.trace.reporters(position);
         for (index, note) in event.notes.iter().enumerate() {
             let node = acted.and_then(|nodes| nodes.get(index)).copied().unwrap_or(node);
             if let Note::Minted { request, dot, .. } = note {

@@ -130,7 +130,10 @@ fn operation(recording: &Recording, position: u64, id: &str, of: Wanted<'_>) -> 
     did.extend(replies.map(|_| format!("counted the answers of {}", nodes(setup, &sorted(&end.replies)))));
     let left = left(op, position);
     did.extend(hinted.map(|_| format!("left {}", hints_of(setup, &left))));
-    let error = end.error.as_ref().map(|error| format!(" The client received: {error}.")).unwrap_or_default();
+    let error = op
+        .error_by(position, setup)
+        .map(|error| format!(" The client received: {error}."))
+        .unwrap_or_default();
     let holds = outcome.is_none_or(|outcome| outcome == end.outcome)
         && expected.is_none_or(|expected| in_order(expected) == returned)
         && replies.is_none_or(|replies| sorted(replies) == sorted(&end.replies))

@@ -23,7 +23,7 @@ struct Held {
 pub(super) fn check(evidence: Evidence<'_>) -> Finding {
     let Evidence { setup, trace, position, snapshot } = evidence;
     let mut held: BTreeMap<HintId<'_>, Held> = BTreeMap::new();
-    for record in trace.hints.iter().take_while(|record| record.position <= position) {
+    for record in trace.hints().iter().take_while(|record| record.position <= position) {
         if let Some(wrong) = apply_record(&mut held, record) {
             return broken(
                 setup,

@@ -93,7 +93,7 @@ impl<'a> History<'a> {
 
     pub(super) fn of(setup: &'a Setup, trace: &'a Trace, position: u64) -> Self {
         let begun = |op: &&Op| op.start_at <= position;
-        Self::of_some(setup, trace, position, trace.ops.iter().filter(begun).collect())
+        Self::of_some(setup, trace, position, trace.ops().iter().filter(begun).collect())
     }
 
     /// A history of only the given `ops`, all of which had begun by `position`. If `ops` has no delete, the trace is not searched

@@ -45,7 +45,7 @@ pub(super) fn read_a_write_at_any(evidence: Evidence<'_>, settings: &Settings<'_
 
 fn by_key<'a>(evidence: Evidence<'a>, settings: &Settings<'_>) -> BTreeMap<&'a Key, Levels> {
     let mut keys: BTreeMap<&Key, Levels> = BTreeMap::new();
-    for op in evidence.trace.ops.iter().take_while(|op| op.start_at <= evidence.position) {
+    for op in evidence.trace.ops().iter().take_while(|op| op.start_at <= evidence.position) {
         let levels = keys.entry(&op.key).or_default();
         let home = evidence.setup.centres.iter().position(|centre| centre.nodes.contains(&op.via));
         for config in &settings.configs {

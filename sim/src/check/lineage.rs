@@ -29,7 +29,7 @@ impl Recording {
     /// The writes of `key` that had begun after `position` events.
     #[must_use]
     pub fn lineage<'a>(&'a self, key: &'a Key, position: u64) -> Lineage<'a> {
-        let begun = self.trace().ops.iter().take_while(|op| op.start_at <= position);
+        let begun = self.trace().ops().iter().take_while(|op| op.start_at <= position);
         let writes = begun.filter(|op| op.kind.is_write() && op.key == *key).collect();
         Lineage { key, history: History::of_some(self.setup(), self.trace(), position, writes) }
     }

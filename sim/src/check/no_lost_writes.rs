@@ -152,7 +152,9 @@ pub(super) fn lost_of<'a>(
     let at_the_end = required.into_iter().filter(|op| !is_kept(op)).map(|op| (op, history.position, None));
     let earlier = snapshot
         .lost_writes
-        .latest()
+        .all()
+        .iter()
+        .rev()
         .filter_map(|lost| Some((history.trace.op(lost.request)?, lost.position, Some(lost))))
         .filter(|(op, ..)| only.is_none_or(|key| op.key == *key));
     let mut known = BTreeSet::new();

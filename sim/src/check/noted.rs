@@ -6,10 +6,10 @@ use ringside_core::{NodeId, Note};
 /// The notes in the events after `since` and up to `until`, each with the position after its event and the node that
 /// made it.
 pub(crate) fn noted(trace: &Trace, since: u64, until: u64) -> impl Iterator<Item = (u64, NodeId, &Note)> {
-    let at = |position: u64| usize::try_from(position).unwrap_or(usize::MAX).min(trace.events.len());
-    let events = (since + 1..).zip(&trace.events[at(since)..at(until).max(at(since))]);
+    let at = |position: u64| usize::try_from(position).unwrap_or(usize::MAX).min(trace.events().len());
+    let events = (since + 1..).zip(trace.events().range(at(since)..at(until).max(at(since))));
     events.flat_map(move |(position, event)| {
-        let acted = trace.acted.get(&position);
+        let acted = trace.reporters(position);
         let node = node(trace, event);
         let each = event.notes.iter().enumerate();
         each.map(move |(index, note)| {
@@ -21,7 +21,7 @@ pub(crate) fn noted(trace: &Trace, since: u64, until: u64) -> impl Iterator<Item
 /// The notes in the first `until` events, each with the position after its event. Unlike [`noted`], this does not look up nodes.
 pub(super) fn notes_until(trace: &Trace, until: u64) -> impl Iterator<Item = (u64, &Note)> {
     let happened = usize::try_from(until).unwrap_or(usize::MAX);
-    let events = (1..).zip(trace.events.iter().take(happened));
+    let events = (1..).zip(trace.events().iter().take(happened));
     events.flat_map(|(position, event)| event.notes.iter().map(move |note| (position, note)))
 }
 

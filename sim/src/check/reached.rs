@@ -126,7 +126,7 @@ impl<'a> DiskTracker<'a> {
     pub(super) fn follow_until(&mut self, position: u64) {
         let from = usize::try_from(self.position).unwrap_or(usize::MAX);
         let to = usize::try_from(position).unwrap_or(usize::MAX);
-        for event in self.evidence.trace.events.iter().take(to).skip(from) {
+        for event in self.evidence.trace.events().iter().take(to).skip(from) {
             self.position += 1;
             self.follow(event);
         }
@@ -184,7 +184,7 @@ impl<'a> DiskTracker<'a> {
     /// the event delivered, if any. The notes of an action may come from other nodes too.
     fn apply_notes(&mut self, node: NodeId, event: &'a Event, message: Option<&'a MessageRecord>) {
         let message = message.map(|message| &message.envelope.message);
-        let acted = self.evidence.trace.acted.get(&self.position);
+        let acted = self.evidence.trace.reporters(self.position);
         for (index, note) in event.notes.iter().enumerate() {
             let node = acted.and_then(|nodes| nodes.get(index)).copied().unwrap_or(node);
             if let Note::Minted { request, key, dot } = note {
@@ -291,7 +291,7 @@ impl<'a> DiskTracker<'a> {
             return;
         };
         let position = self.position;
-        let held = self.evidence.trace.ops.iter().filter_map(|op| {
+        let held = self.evidence.trace.ops().iter().filter_map(|op| {
             let write = op.write?;
             let key = &op.key;
             let reached = disk.keys.get(key).filter(|reached| !reached.unsure)?;
@@ -338,7 +338,7 @@ impl<'a> DiskTracker<'a> {
     fn mints(&mut self, key: &'a Key, request: RequestId, dot: Dot) {
         let Some(op) = self.evidence.trace.op(request) else { return };
         let first = op.dot.is_some_and(|(of, _)| of == dot);
-        let again = || self.evidence.trace.again.get(&(request, dot)).copied();
+        let again = || self.evidence.trace.repeated_writes().get(&(request, dot)).copied();
         let hinted = self.hinted.contains(&(dot.actor.node, key));
         let trace = self.evidence.trace;
         let sent = op.sent.iter().filter_map(|id| of_key(&trace.message(*id).envelope.message, key));

@@ -41,7 +41,7 @@ pub(super) fn source_of(evidence: Evidence<'_>, gain: &Gain<'_>) -> Option<Reaso
 /// Whether a node holds a hint for a key just before a position.
 fn holds_hint(trace: &Trace, node: NodeId, key: &Key, position: u64) -> bool {
     let mut owners = BTreeSet::new();
-    let earlier = trace.hints.iter().take_while(|hint| hint.position < position);
+    let earlier = trace.hints().iter().take_while(|hint| hint.position < position);
     for hint in earlier.filter(|hint| hint.holder == node && hint.key == *key) {
         match hint.fact {
             HintFact::Stored { .. } | HintFact::Returned => owners.insert(hint.owner),

@@ -23,12 +23,12 @@ impl<'a> Repeated<'a> {
     /// All repeated writes up to `evidence.position`, in the order in which they were made.
     pub(super) fn all(evidence: Evidence<'a>) -> impl Iterator<Item = Self> {
         let trace = evidence.trace;
-        let searched = if trace.again.is_empty() { 0 } else { evidence.position };
+        let searched = if trace.repeated_writes().is_empty() { 0 } else { evidence.position };
         noted(trace, 0, searched).filter_map(|(position, node, note)| {
             let Note::Minted { request, dot, .. } = note else { return None };
             Some(Self {
                 op: trace.op(*request)?,
-                write: *trace.again.get(&(*request, *dot))?,
+                write: *trace.repeated_writes().get(&(*request, *dot))?,
                 node,
                 position,
             })
@@ -37,7 +37,7 @@ impl<'a> Repeated<'a> {
 
     /// Whether `seen` has another version of the same request, but not this one.
     pub(super) fn escapes(&self, trace: &Trace, seen: &Writes) -> bool {
-        let again = trace.again.iter().filter(|((request, _), _)| *request == self.op.request);
+        let again = trace.repeated_writes().iter().filter(|((request, _), _)| *request == self.op.request);
         let mut versions = again.map(|(_, write)| *write).chain(self.op.write);
         !seen.contains(self.write) && versions.any(|write| seen.contains(write))
     }

@@ -28,7 +28,7 @@ pub(super) fn configs(setup: &Setup, trace: &Trace, position: u64) -> Vec<Config
 /// The position just before the first request. A change of settings up to this position cannot have affected any request. Returns
 /// 0 if N was raised by then and some node had not yet applied the new N, since that node would ask the old replicas.
 pub(super) fn before_first_request(setup: &Setup, trace: &Trace) -> u64 {
-    let Some(first) = trace.ops.first() else { return u64::MAX };
+    let Some(first) = trace.ops().first() else { return u64::MAX };
     let before = first.start_at.saturating_sub(1);
     let mut n = setup.config.n;
     for (_, event) in trace.acts().take_while(|(at, _)| *at <= before) {

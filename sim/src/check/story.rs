@@ -5,7 +5,7 @@ use super::{Evidence, Judgement, judge};
 use crate::history::causality::{WriteId, Writes};
 use crate::history::links::Links;
 use crate::history::snapshot::{NodeSnapshot, NodeState, Snapshot};
-use crate::history::trace::{Event, HintFact, HintRecord, Op, OpEnd, OpKind, Trace, What};
+use crate::history::trace::{Event, HintFact, HintRecord, Op, OpEnd, OpKind, Origin, Slice, Trace, What};
 use crate::model::act::Act;
 use crate::model::claim::Claim;
 use crate::model::references::OpOutcome;
@@ -64,11 +64,12 @@ impl Story {
 
     fn op(&mut self, id: &str, client: &str, via: &str, kind: OpKind) -> OpBuilder<'_> {
         let via = self.setup.node(via).unwrap();
-        let request = RequestId(self.trace.ops.len() as u64);
-        let minted = self.trace.ops.iter().filter(|op| op.kind.is_write() && op.via == via).count();
+        let request = RequestId(self.trace.ops().len() as u64);
+        let minted = self.trace.ops().iter().filter(|op| op.kind.is_write() && op.via == via).count();
         let dot = Dot { actor: Actor { node: via, boot: 0 }, counter: minted as u64 + 1 };
-        self.trace.ops.push(Op {
+        self.trace.records().ops.push(Op {
             request,
+            origin: Origin::Scripted,
             id: id.to_owned(),
             client: client.to_owned(),
             key: Key::new("cart"),
@@ -94,8 +95,8 @@ impl Story {
         self.trace.op_named(id).unwrap()
     }
 
-    pub(super) fn ops(&self) -> &[Op] {
-        &self.trace.ops
+    pub(super) fn ops(&self) -> Slice<'_, Op> {
+        self.trace.ops()
     }
 
     /// Whether two writes are the same, or one has seen the other.
@@ -153,7 +154,13 @@ impl Story {
     pub(super) fn hint(&mut self, at: u64, holder: &str, owner: &str, fact: HintFact) {
         self.event(at);
         let [holder, owner] = [holder, owner].map(|name| self.setup.node(name).unwrap());
-        self.trace.hints.push(HintRecord { position: at, holder, owner, key: Key::new("cart"), fact });
+        self.trace.records().hints.push(HintRecord {
+            position: at,
+            holder,
+            owner,
+            key: Key::new("cart"),
+            fact,
+        });
     }
 
     /// At the end, the node's disk keeps an empty hint for `cart`.
@@ -216,8 +223,8 @@ impl Story {
     /// This is done in event number `at`.
     pub(super) fn act(&mut self, at: u64, act: Act) {
         self.event(at).what = What::Act { step: None, act, request: None };
-        self.trace.acts.push(at);
-        self.trace.acts.sort_unstable();
+        self.trace.records().acts.push(at);
+        self.trace.records().acts.sort_unstable();
     }
 
     /// Disks are synced at this interval.
@@ -226,10 +233,10 @@ impl Story {
     }
 
     fn event(&mut self, position: u64) -> &mut Event {
-        while (self.trace.events.len() as u64) < position {
-            let at = Time::from_micros((self.trace.events.len() as u64 + 1) * 1_000);
+        while (self.trace.events().len() as u64) < position {
+            let at = Time::from_micros((self.trace.events().len() as u64 + 1) * 1_000);
             let what = What::Act { step: None, act: Act::Note, request: None };
-            self.trace.events.push(Event {
+            self.trace.records().events.push(Event {
                 at,
                 what,
                 notes: Vec::new(),
@@ -237,11 +244,11 @@ impl Story {
                 answers: Vec::new(),
             });
         }
-        &mut self.trace.events[usize::try_from(position).unwrap() - 1]
+        self.trace.records().events.get_mut(position - 1).unwrap()
     }
 
     pub(super) fn all(&self) -> Vec<Judgement> {
-        self.all_at(self.trace.events.len() as u64)
+        self.all_at(self.trace.events().len() as u64)
     }
 
     pub(super) fn all_at(&self, position: u64) -> Vec<Judgement> {
@@ -301,7 +308,7 @@ impl Story {
 
 impl OpBuilder<'_> {
     fn op(&mut self) -> &mut Op {
-        self.story.trace.ops.last_mut().unwrap()
+        self.story.trace.records().ops.last_mut().unwrap()
     }
 
     /// It begins in one event and ends in another; a write is stored as it begins.
@@ -357,13 +364,16 @@ impl OpBuilder<'_> {
         let request = self.op().request;
         let dot = Dot { actor: Actor { node, boot: 0 }, counter };
         self.op().dot.as_mut().unwrap().0 = dot;
-        for note in self.story.trace.events.iter_mut().flat_map(|event| &mut event.notes) {
-            if let Note::Minted { request: of, dot: minted, .. } = note
-                && *of == request
-            {
-                *minted = dot;
+        let mint = |event: &mut Event| {
+            for note in &mut event.notes {
+                if let Note::Minted { request: of, dot: minted, .. } = note
+                    && *of == request
+                {
+                    *minted = dot;
+                }
             }
-        }
+        };
+        self.story.trace.records().events.change_where(|_| true, mint);
         self
     }
 
@@ -371,7 +381,7 @@ impl OpBuilder<'_> {
         let position = self.ends;
         let replies = vec![self.op().via];
         let at = Time::from_micros(position * 1_000);
-        self.op().end = Some(OpEnd { at, position, outcome, returned, replies, error: None });
+        self.op().end = Some(OpEnd { at, position, outcome, returned, replies, failure: None });
     }
 
     /// It is acknowledged.

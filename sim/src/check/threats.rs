@@ -48,7 +48,7 @@ impl Recording {
 
 fn settings(evidence: Evidence<'_>) -> Settings<'_> {
     let Evidence { setup, trace, position, snapshot } = evidence;
-    let requests = trace.ops.iter().take_while(|op| op.start_at <= position);
+    let requests = trace.ops().iter().take_while(|op| op.start_at <= position);
     Settings::of_run(setup, snapshot, configs(setup, trace, position), requests)
 }
 
@@ -170,7 +170,7 @@ impl<'a> Run<'a> {
             Threat::RepeatedWrite => repeated_write(self.evidence, None).is_some(),
             Threat::CollectedTombstone => any_tombstone_collected(self.evidence),
             Threat::ExpiredHint => {
-                trace.hints.iter().any(|hint| hint.position <= position && hint.fact == HintFact::Expired)
+                trace.hints().iter().any(|hint| hint.position <= position && hint.fact == HintFact::Expired)
             }
             Threat::StuckHint => snapshot.over && snapshot.nodes.iter().any(|node| !node.hints.is_empty()),
             _ => self.excuse_for(property, risk, None).is_some(),
@@ -209,7 +209,7 @@ impl<'a> Run<'a> {
         };
         let mut nodes: BTreeSet<NodeId> =
             inserted(snapshot.nodes.iter().filter(strands_writes).map(|node| node.id));
-        for lost in snapshot.lost_writes.latest() {
+        for lost in snapshot.lost_writes.all().iter().rev() {
             nodes.extend(&lost.abandoned);
         }
         for (_, act) in actions(self.evidence).skip_while(|(at, _)| *at < since) {
@@ -261,7 +261,7 @@ impl<'a> Run<'a> {
 
     /// The puts and deletes that have begun, and have not been refused.
     fn stored_writes(&self) -> impl Iterator<Item = &'a Op> {
-        let begun = self.evidence.trace.ops.iter().take_while(|op| op.start_at <= self.evidence.position);
+        let begun = self.evidence.trace.ops().iter().take_while(|op| op.start_at <= self.evidence.position);
         begun.filter(|op| op.kind.is_write() && self.outcome(op) != Some(OpOutcome::Failed))
     }
 

@@ -166,8 +166,8 @@ impl Traffic {
 
     fn advance(&mut self, recording: &Recording, ledger: &Ledger, position: u64) {
         let trace = recording.trace();
-        let begun = |position| trace.ops.partition_point(|op| op.start_at <= position);
-        for op in &trace.ops[begun(self.position)..begun(position)] {
+        let begun = |position| trace.ops().partition_point(|op| op.start_at <= position);
+        for op in trace.ops().range(begun(self.position)..begun(position)) {
             self.of_kind(op).begun.add(op.start.as_micros());
         }
         for ended in ledger.between(self.position, position) {

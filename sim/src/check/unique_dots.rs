@@ -14,7 +14,7 @@ pub(super) fn check(history: &History<'_>, trace: &Trace) -> Finding {
     // With per-key counters, a dot has to be unique only among the writes of its key.
     let per_key = history.setup.config.counters == Counters::PerKey;
     let mut minted: BTreeMap<(Option<&Key>, Dot), RequestId> = BTreeMap::new();
-    for op in trace.ops.iter().take_while(|op| op.is_preloaded()) {
+    for op in trace.preloaded() {
         minted.extend(op.dot.map(|(dot, _)| ((per_key.then_some(&op.key), dot), op.request)));
     }
     for (_, note) in notes_until(trace, history.position) {

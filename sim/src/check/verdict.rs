@@ -49,7 +49,7 @@ pub(crate) fn is_violated(
     trace: &Trace,
     snapshot: impl FnOnce() -> Snapshot,
 ) -> bool {
-    let position = trace.events.len() as u64;
+    let position = trace.events().len() as u64;
     let history = || History::of(setup, trace, position);
     match claim {
         Claim::FreshReads => fresh_reads::violation(&history()).1.is_some(),
@@ -73,7 +73,7 @@ pub(crate) fn is_violated(
 /// `monotonic-reads`). A get that missed a tombstone but returned no deleted value does not count: to a client, its answer looks
 /// correct.
 pub(crate) fn last_get_shows(claim: Claim, setup: &Setup, trace: &Trace) -> bool {
-    let history = History::of(setup, trace, trace.events.len() as u64);
+    let history = History::of(setup, trace, trace.events().len() as u64);
     let (_, missed) = if claim == Claim::MonotonicReads {
         monotonic_reads::violation(&history)
     } else if claim == Claim::ReadYourWrites {
@@ -82,7 +82,7 @@ pub(crate) fn last_get_shows(claim: Claim, setup: &Setup, trace: &Trace) -> bool
         fresh_reads::violation(&history)
     };
     missed.is_some_and(|Missed { get, due }| {
-        trace.ops.last().is_some_and(|last| last.request == get.op.request)
+        trace.ops().last().is_some_and(|last| last.request == get.op.request)
             && (due.write.kind != OpKind::Delete || history.returns_deleted_value(get, due.write))
     })
 }

@@ -28,7 +28,7 @@ impl HintTally {
     #[must_use]
     pub fn of(trace: &Trace, snapshot: &Snapshot) -> Self {
         let mut tally = Self { held: held(snapshot), ..Self::default() };
-        for record in trace.hints.iter().take_while(|record| record.position <= snapshot.position) {
+        for record in trace.hints().iter().take_while(|record| record.position <= snapshot.position) {
             match record.fact {
                 HintFact::Stored { superseding } => {
                     tally.stored += 1;

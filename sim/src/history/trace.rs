@@ -3,20 +3,25 @@
 //! Every fact is recorded with the number of the event that established it, and holds at all positions from there on. So one
 //! trace serves every position of the run.
 
+mod failure;
 mod hint;
 mod message;
 mod op;
+mod relabel;
 mod until;
 mod write;
 
 use crate::model::references::MessageId;
+pub use crate::support::growing::{Iter, Slice};
+pub use failure::Failure;
 pub use hint::{HintFact, HintRecord};
 pub use message::{Fate, Loss, MessageRecord, Travel};
-pub use op::{Op, OpEnd, OpKind};
+pub use op::{Op, OpEnd, OpKind, Origin};
 
 use crate::history::causality::WriteId;
 use crate::model::act::{Act, Operation};
 use crate::model::setup::Setup;
+use crate::support::growing::Growing;
 use ringside_core::node::message::Unserved;
 use ringside_core::node::outbox::Answer;
 use ringside_core::{Dot, Envelope, Level, Message, NodeId, Note, RequestId, Time, Version, Wake};
@@ -79,49 +84,105 @@ pub(crate) struct Decline {
     pub(crate) position: u64,
 }
 
-/// A run so far.
+/// A write that was made a second time for one request, because the message to its coordinator was duplicated.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct RepeatedWrite {
+    request: RequestId,
+    dot: Dot,
+    write: WriteId,
+    /// The position just after the event that made it.
+    position: u64,
+}
+
+/// A run so far. Clones and branches share the records that they have in common.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Trace {
-    /// What happened, in order.
-    pub events: Vec<Event>,
-    /// Every message, in the order of sending.
-    pub messages: Vec<MessageRecord>,
-    /// Every operation, in the order of invocation. Those that [preload data](Op::is_preloaded) come first.
-    pub ops: Vec<Op>,
-    /// The identifiers of writes that were made a second time for one request, because the message to its coordinator was
-    /// duplicated.
-    pub again: BTreeMap<(RequestId, Dot), WriteId>,
-    /// The life cycle of all hints, in order.
-    pub hints: Vec<HintRecord>,
-    /// For each action, the node that reported each of its event's `notes`, since an action may affect several nodes. Keyed by
-    /// the position after the action.
-    pub acted: BTreeMap<u64, Vec<NodeId>>,
-    /// The messages that were lost, in the order in which they were lost.
-    pub lost: Vec<MessageId>,
-    /// The position after each action, in order.
-    pub acts: Vec<u64>,
+    events: Growing<Event>,
+    messages: Growing<MessageRecord>,
+    ops: Growing<Op>,
+    /// The number of operations that preload data.
+    preloaded: usize,
+    again: BTreeMap<(RequestId, Dot), WriteId>,
+    /// The entries of `again` in the order in which they were made, from which a branch takes its own.
+    repeated: Growing<RepeatedWrite>,
+    hints: Growing<HintRecord>,
+    /// By the position after an action, the node that reported each of its event's `notes`.
+    acted: BTreeMap<u64, Vec<NodeId>>,
+    lost: Growing<MessageId>,
+    acts: Vec<u64>,
 }
 
 impl Trace {
+    /// What happened, in order.
+    #[must_use]
+    pub fn events(&self) -> Slice<'_, Event> {
+        self.events.all()
+    }
+
+    /// Every message, in the order of sending.
+    #[must_use]
+    pub fn messages(&self) -> Slice<'_, MessageRecord> {
+        self.messages.all()
+    }
+
+    /// Every operation, in the order of invocation. Those that [preload data](Op::is_preloaded) come first.
+    #[must_use]
+    pub fn ops(&self) -> Slice<'_, Op> {
+        self.ops.all()
+    }
+
+    /// The life cycle of all hints, in order.
+    #[must_use]
+    pub fn hints(&self) -> Slice<'_, HintRecord> {
+        self.hints.all()
+    }
+
+    /// The messages that were lost, in the order in which they were lost.
+    #[must_use]
+    pub fn lost(&self) -> Slice<'_, MessageId> {
+        self.lost.all()
+    }
+
+    /// The position after each action, in order.
+    #[must_use]
+    pub fn act_positions(&self) -> &[u64] {
+        &self.acts
+    }
+
+    /// The node that reported each of the notes of the action that leads to a position, since an action may affect several nodes.
+    pub(crate) fn reporters(&self, position: u64) -> Option<&Vec<NodeId>> {
+        self.acted.get(&position)
+    }
+
+    /// The writes that were made a second time for one request, because the message to its coordinator was duplicated.
+    pub(crate) fn repeated_writes(&self) -> &BTreeMap<(RequestId, Dot), WriteId> {
+        &self.again
+    }
+
     /// The message of that number.
     ///
     /// # Panics
     /// When the number is of another trace.
     #[must_use]
     pub fn message(&self, id: MessageId) -> &MessageRecord {
-        &self.messages[id.0 as usize]
+        self.messages.get(id.0.into()).expect("the message is one of this trace")
     }
 
     /// The operation that became this request.
     #[must_use]
     pub fn op(&self, request: RequestId) -> Option<&Op> {
-        usize::try_from(request.0).ok().and_then(|at| self.ops.get(at))
+        self.ops.get(request.0)
     }
 
     /// The operations that clients made: all but those that preload data.
     #[must_use]
-    pub fn requests(&self) -> &[Op] {
-        &self.ops[self.ops.partition_point(Op::is_preloaded)..]
+    pub fn requests(&self) -> Slice<'_, Op> {
+        self.ops().range(self.preloaded..)
+    }
+
+    /// The writes that preload data.
+    pub(crate) fn preloaded(&self) -> Slice<'_, Op> {
+        self.ops().range(..self.preloaded)
     }
 
     /// The message of which this one is a duplicate, or else itself. A duplicate carries versions that are as old as its original's.
@@ -134,8 +195,9 @@ impl Trace {
 
     /// The preloaded writes, each once for every replica that has it.
     pub(crate) fn preloaded_copies(&self) -> impl Iterator<Item = (&Op, NodeId)> {
-        let ops = self.ops.iter().take_while(|op| op.is_preloaded());
-        ops.flat_map(|op| op.end.iter().flat_map(|end| &end.replies).map(move |node| (op, *node)))
+        self.preloaded()
+            .iter()
+            .flat_map(|op| op.end.iter().flat_map(|end| &end.replies).map(move |node| (op, *node)))
     }
 
     /// The operation of that name.
@@ -169,18 +231,21 @@ impl Trace {
     }
 
     /// The actions in order, each as the position after it and its event.
-    pub fn acts(&self) -> impl Iterator<Item = (u64, &Event)> {
-        let event = |position: &u64| {
-            let at = usize::try_from(position.checked_sub(1)?).ok()?;
-            self.events.get(at).map(|event| (*position, event))
-        };
-        self.acts.iter().filter_map(event)
+    pub fn acts(&self) -> impl DoubleEndedIterator<Item = (u64, &Event)> {
+        self.acts.iter().filter_map(|position| Some((*position, self.event(*position)?)))
     }
 
     /// The event after which the run is at `position`, counting from 1. `None` for position 0 and beyond the trace.
     #[must_use]
     pub fn event(&self, position: u64) -> Option<&Event> {
-        self.events.get(usize::try_from(position.checked_sub(1)?).ok()?)
+        self.events.get(position.checked_sub(1)?)
+    }
+
+    /// The events that lead from one position to another, as far as the trace has them.
+    #[must_use]
+    pub fn events_between(&self, from: u64, to: u64) -> Slice<'_, Event> {
+        let index = |position| usize::try_from(position).unwrap_or(usize::MAX).min(self.events.len());
+        self.events().range(index(from.min(to))..index(to))
     }
 
     /// The preference list that the coordinator of a request used at a position, or was going to use. It changes if a new owner
@@ -216,7 +281,6 @@ impl Trace {
     /// The time of the event that leads to `position`; the start of the run for position 0.
     #[must_use]
     pub fn time_of(&self, position: u64) -> Time {
-        let before = usize::try_from(position).ok().and_then(|position| position.checked_sub(1));
-        before.and_then(|at| self.events.get(at)).map_or(Time::ZERO, |event| event.at)
+        self.event(position).map_or(Time::ZERO, |event| event.at)
     }
 }

@@ -87,7 +87,7 @@ fn the_cluster_runs_with_its_topology_and_its_down_node() {
     );
     let mut run = Recording::open(file, Vec::new());
     run.run_to_end();
-    assert_eq!(run.trace().ops[0].end.as_ref().unwrap().outcome, OpOutcome::Ok);
+    assert_eq!(run.trace().ops()[0].end.as_ref().unwrap().outcome, OpOutcome::Ok);
     let end = run.snapshot(run.len());
     assert_eq!(end.nodes.get(1).unwrap().state, NodeState::Down);
     assert_eq!(crate::check::warnings::warnings(&run, &end), [""; 0]);
@@ -215,7 +215,7 @@ fn a_joining_node_does_not_acknowledge_a_put() {
     assert!(import.file.scenario().about.contains("no replicas yet, and are left out: n1."));
     let mut run = Recording::open(import.file, Vec::new());
     run.run_to_end();
-    assert_eq!(run.trace().ops[0].end.as_ref().unwrap().outcome, OpOutcome::Failed);
+    assert_eq!(run.trace().ops()[0].end.as_ref().unwrap().outcome, OpOutcome::Failed);
 }
 
 #[test]

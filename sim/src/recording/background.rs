@@ -23,7 +23,7 @@ impl Recording {
     pub fn background_messages(&self, kind: Kind, times: Range<Time>, most: usize) -> Vec<MessageId> {
         let trace = self.trace();
         self.derived.with(|index: &mut Index| {
-            for message in &trace.messages[index.read as usize..] {
+            for message in trace.messages().range(index.read as usize..) {
                 let kind = message.envelope.message.kind();
                 if KINDS.contains(&kind) {
                     index.kinds.entry(kind).or_default().push(MessageId(index.read));

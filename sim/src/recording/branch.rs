@@ -90,7 +90,7 @@ impl Recording {
             scripted: 0,
             repeated: super::Repeated::default(),
             done: acts.partition_point(|placed| placed.after < head.position()),
-            trace: self.trace.until(head.position())?,
+            trace: self.trace.until(head.position()),
             faults: self.faults.until(head),
             checkpoints: checkpoints.to_vec(),
             every: self.every,

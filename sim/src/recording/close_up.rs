@@ -5,15 +5,9 @@
 //! follow these too.
 
 use super::Recording;
-use crate::history::trace::{Op, Trace, What};
-use crate::model::act::Act;
+use crate::history::trace::{Op, Trace};
 use crate::model::references::MessageId;
-use crate::model::workload::{Workload, parse_name};
 use ringside_core::{RequestId, Time};
-use std::collections::{BTreeMap, BTreeSet};
-
-/// The number of a workload that no run has. The scripted requests that a close-up leaves out are filed under it.
-const NO_WORKLOAD: u32 = u32::MAX;
 
 /// What a close-up is about. See [`Recording::single_out`].
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -79,11 +73,7 @@ impl Recording {
         let close_up = CloseUp { subject, name: op.id.clone(), earlier };
 
         let mut run = self.with_other_acts(self.acts.clone(), end, end);
-        name_clients(&mut run.trace);
-        relabel_requests(&mut run.trace, &close_up);
-        let mut lost = std::mem::take(&mut run.trace.lost);
-        lost.retain(|id| !close_up.hides(&run.trace, *id));
-        run.trace.lost = lost;
+        run.trace.relabel(&|request| close_up.has(request));
         run.finished = true;
         run.close_up = Some(close_up);
         Some(run)
@@ -94,50 +84,5 @@ impl Recording {
     #[must_use]
     pub fn horizon_of(&self, op: &Op) -> Time {
         op.start + self.snapshot(op.start_at).config.timeout.times(2)
-    }
-}
-
-/// Numbers the clients of workloads in the order of their first requests. A scenario's own client keeps its name to itself.
-fn name_clients(trace: &mut Trace) {
-    let own = trace.ops.iter().filter(|op| !Workload::is_client(&op.client));
-    let taken: BTreeSet<String> = own.map(|op| op.client.clone()).collect();
-    let mut unused = (1_u64..).map(|number| format!("client {number}")).filter(|name| !taken.contains(name));
-    let mut names: BTreeMap<String, String> = BTreeMap::new();
-    for op in trace.ops.iter_mut().filter(|op| Workload::is_client(&op.client)) {
-        let name = names.entry(std::mem::take(&mut op.client));
-        op.client.clone_from(name.or_insert_with(|| unused.next().unwrap_or_default()));
-    }
-}
-
-/// Turns the close-up's requests into actions, and all others into those of a workload.
-fn relabel_requests(trace: &mut Trace, close_up: &CloseUp) {
-    let Trace { events, ops, acts, acted, .. } = trace;
-    acts.clear();
-    for (event, position) in events.iter_mut().zip(1..) {
-        if let What::Asked(operation, request)
-        | What::Act { act: Act::Operation(operation), request: Some(request), .. } = &mut event.what
-        {
-            let request = *request;
-            let op = &mut ops[usize::try_from(request.0).expect("it is an index")];
-            operation.client.clone_from(&op.client);
-            match (close_up.has(request), parse_name(&op.id)) {
-                (true, Some((load, number))) => {
-                    op.id = format!("load{load}#{number}");
-                    operation.id.clone_from(&op.id);
-                    let act = Act::Operation(operation.clone());
-                    acted.insert(position, vec![op.via; event.notes.len()]);
-                    event.what = What::Act { step: None, act, request: Some(request) };
-                }
-                (false, None) => {
-                    op.id = format!("load{NO_WORKLOAD}-{}", request.0 + 1);
-                    event.what = What::Asked(operation.clone(), request);
-                }
-                (true, None) | (false, Some(_)) => {}
-            }
-        }
-        if matches!(&event.what, What::Act { act, .. } if !matches!(act, Act::Workload(_) | Act::StopWorkloads))
-        {
-            acts.push(position);
-        }
     }
 }

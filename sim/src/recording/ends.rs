@@ -66,13 +66,13 @@ mod tests {
     fn a_put_ends_with_its_hint_stored_where_the_next_untimed_step_follows() {
         for cluster in ["quorum = 'sloppy'", "quorum = 'strict'", "quorum = 'strict', w = 3"] {
             let run = run(cluster, "{ crash = 'B' }, { put = { key = 'k', value = 'v' } }, { note = true }");
-            let put = &run.trace().ops[0];
+            let put = &run.trace().ops()[0];
             let end = run.end_of(Effect::Request(put.request), put.start_at).unwrap();
             assert!(matches!(put.hinted[..], [(_, stored)] if stored <= end), "{cluster}");
             assert_eq!(run.end_of(Effect::Requests, put.start_at), Some(end), "{cluster}");
             assert_eq!(run.end_of_action(put.start_at, end), Some(end), "{cluster}");
             assert_eq!(run.end_of_action(put.start_at, end - 1), None, "{cluster}");
-            let next = run.trace().time_of(*run.trace().acts.iter().last().unwrap());
+            let next = run.trace().time_of(*run.trace().act_positions().iter().last().unwrap());
             let pause = run.scenario().steps[2].when.pause().unwrap();
             assert_eq!(run.trace().time_of(end) + pause, next, "{cluster}");
         }
@@ -83,7 +83,7 @@ mod tests {
         let steps =
             "{ crash = 'B' }, { crash = 'C' }, { put = { key = 'k', value = 'v' } }, { restart = 'B' }";
         let run = run("quorum = 'sloppy'", steps);
-        let restart = *run.trace().acts.iter().last().unwrap();
+        let restart = *run.trace().act_positions().iter().last().unwrap();
         assert_eq!(run.end_of(Effect::Handoffs, restart - 1), Some(restart - 1), "no owner is up");
         let end = run.end_of(Effect::Handoffs, restart).unwrap();
         let held = [end - 1, end].map(|position| crate::history::hints::held(&run.snapshot(position)));

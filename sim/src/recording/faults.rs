@@ -75,7 +75,7 @@ impl FaultLog {
 
     /// Records what the last event of `trace` has changed. `world` is the state after that event.
     pub(super) fn observe(&mut self, world: &World, trace: &Trace) {
-        let Some(event) = trace.events.last() else { return };
+        let Some(event) = trace.events().last() else { return };
         let What::Act { act, request: None, .. } = &event.what else {
             if self.may_change_members(world, event) {
                 self.refresh(world, None);
@@ -222,9 +222,9 @@ fn instant_fault(act: &Act, world: &World, trace: &Trace) -> Option<Fault> {
         Act::Wipe(node) => world.node(*node).map(|_| Fault::Wipe(*node)),
         Act::RestartOld(node) => world.node(*node).map(|_| Fault::OldSnapshot(*node)),
         Act::Drop { .. } | Act::Duplicate { .. } | Act::Corrupt { .. } => Some(Fault::Messages),
-        Act::Replay { .. } => trace.events.last()?.sent.first().map(|_| Fault::Messages),
+        Act::Replay { .. } => trace.events().last()?.sent.first().map(|_| Fault::Messages),
         Act::ToMessage { message, .. } => {
-            trace.messages.get(message.0 as usize).is_some_and(was_in_flight).then_some(Fault::Messages)
+            trace.messages().get(message.0 as usize).is_some_and(was_in_flight).then_some(Fault::Messages)
         }
         _ => None,
     }

@@ -83,7 +83,7 @@ impl Periods {
     fn has_pending(&mut self, trace: &Trace) -> bool {
         let position = self.position;
         let is_settled = |op: &&Op| op.end_by(position).is_some() || !op.is_of_workload();
-        self.settled += trace.ops[self.settled..].iter().take_while(is_settled).count();
-        trace.ops.get(self.settled).is_some_and(|op| op.start_at <= position)
+        self.settled += trace.ops().range(self.settled..).iter().take_while(is_settled).count();
+        trace.ops().get(self.settled).is_some_and(|op| op.start_at <= position)
     }
 }

@@ -26,7 +26,7 @@ impl Recording {
         /// The percentage of all events above which a periodic source is named in the advice. Such a source is likely to reach
         /// the event limit itself once the larger ones are off.
         const NOTABLE_PERCENT: usize = 2;
-        let events = &self.trace.events;
+        let events = self.trace.events();
         let mut counts = [0; Routine::ALL.len()];
         for routine in events.iter().filter_map(|event| Routine::of(&self.trace, event)) {
             counts[routine as usize] += 1;

@@ -35,8 +35,8 @@ impl Default for Room {
 impl Room {
     /// Adds the last event of a trace and the messages that it sent, which begin at index `sent`.
     pub(super) fn count(&mut self, trace: &Trace, sent: usize) {
-        let notes = trace.events.last().map_or(0, |event| event.notes.len() as u64);
-        let messages = trace.messages.iter().skip(sent);
+        let notes = trace.events().last().map_or(0, |event| event.notes.len() as u64);
+        let messages = trace.messages().iter().skip(sent);
         let messages = messages.map(|record| MESSAGE + content(&record.envelope.message));
         self.used += EVENT + NOTE * notes + messages.sum::<u64>();
     }

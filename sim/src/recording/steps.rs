@@ -34,8 +34,8 @@ impl Recording {
         let mut acts = self.acts.clone();
         self.rename_operations(&mut acts);
         let step = |Placed { after, at, act }: Placed| {
-            let before = usize::try_from(after).ok().and_then(|after| self.trace.events.get(..after));
-            let moment = before.unwrap_or_default().iter().rev().take_while(|event| event.at == at);
+            let before = (1..=after).rev().map_while(|position| self.trace.event(position));
+            let moment = before.take_while(|event| event.at == at);
             let follows = moment.into_iter().any(|event| !matches!(event.what, What::Act { .. }));
             if follows {
                 late += 1;

@@ -74,7 +74,7 @@ impl Lesson {
     /// The operation of that name. For an operation of a task, a manual one of the same kind on the same key will do, since a
     /// visitor cannot choose names.
     pub(crate) fn op<'r>(&self, recording: &'r Recording, id: &str) -> Option<&'r Op> {
-        let ops = &recording.trace().ops;
+        let ops = recording.trace().ops();
         if let Some(op) = recording.trace().op_named(id) {
             return Some(op);
         }

@@ -57,6 +57,10 @@ fn busy(seed: u64) -> Scenario {
     scenario
 }
 
+fn error(recording: &Recording, id: &str) -> Option<String> {
+    recording.trace().op_named(id).unwrap().error_by(recording.len(), recording.setup())
+}
+
 #[test]
 fn a_put_is_acknowledged_at_w_and_a_get_finds_it() {
     let mut scenario = Scenario::default();
@@ -83,7 +87,7 @@ fn without_acknowledgements_a_put_is_unknown_and_a_later_get_repairs() {
     let recording = run(scenario);
     let end = |id: &str| recording.trace().op_named(id).unwrap().end.clone().unwrap();
     assert_eq!(end("w1").outcome, OpOutcome::Unknown);
-    assert_eq!(end("w1").error.as_deref(), Some("timed out: 1 of 2 acks"));
+    assert_eq!(error(&recording, "w1").as_deref(), Some("timed out: 1 of 2 acks"));
     assert_eq!(end("r1").outcome, OpOutcome::Ok);
     let snapshot = recording.snapshot(recording.len());
     assert!(list.iter().all(|node| snapshot.nodes[node.index()].store.get(&Key::new("cart")).is_some()));
@@ -101,7 +105,7 @@ fn a_client_of_a_crashed_coordinator_loses_patience() {
     ];
     let recording = run(scenario);
     let end = |id: &str| recording.trace().op_named(id).unwrap().end.clone().unwrap();
-    assert_eq!(end("w1").error.as_deref(), Some("no answer within 500 ms"));
+    assert_eq!(error(&recording, "w1").as_deref(), Some("no answer within 500 ms"));
     assert_eq!((end("w1").outcome, end("w1").at), (OpOutcome::Unknown, Time::from_micros(501_000)));
     assert_eq!(end("w2").outcome, OpOutcome::Failed, "a refused connection certainly stored nothing");
     let node = &recording.snapshot(recording.len()).nodes[coordinator.index()];
@@ -135,7 +139,7 @@ fn held_messages_wait_for_a_release_that_covers_their_hold() {
         at(20, Act::Release(Matcher::default())),
     ];
     let recording = run(scenario);
-    let writes = recording.trace().messages.iter().filter(|m| m.envelope.message.kind() == Kind::Write);
+    let writes = recording.trace().messages().iter().filter(|m| m.envelope.message.kind() == Kind::Write);
     let left: Vec<u64> = writes.map(|message| message.travel.unwrap().from.as_micros()).collect();
     assert!(left.iter().all(|left| *left == 20_000) && left.len() >= 2, "{left:?}");
 }
@@ -225,7 +229,7 @@ fn a_context_of_another_key_is_refused() {
     let recording = run(scenario);
     let end = recording.trace().op_named("w2").unwrap().end.clone().unwrap();
     assert_eq!(end.outcome, OpOutcome::Failed);
-    assert_eq!(end.error.as_deref(), Some("refused: the context belongs to another key"));
+    assert_eq!(error(&recording, "w2").as_deref(), Some("refused: the context belongs to another key"));
 }
 
 #[test]

@@ -169,7 +169,7 @@ impl Recording {
     /// The time by which all anti-entropy messages sent within `positions` have arrived or been lost. `None` if none was sent, or
     /// one is still in flight at the end of that range.
     fn exchanges_end(&self, positions: Range<u64>) -> Option<Time> {
-        let messages = &self.trace.messages;
+        let messages = self.trace.messages();
         let first = messages.partition_point(|message| message.sent_at < positions.start);
         let sent = (first..messages.len()).map(|index| &messages[index]);
         let sent = sent.take_while(|message| message.sent_at < positions.end);
@@ -183,7 +183,7 @@ impl Recording {
     /// The number of events just before `position` that happened exactly at the time `at`, counting back no further than the last
     /// action.
     fn simultaneous(&self, position: u64, at: Time) -> usize {
-        let events = self.trace.events.iter().take(usize::try_from(position).unwrap_or(usize::MAX)).rev();
+        let events = self.trace.events().iter().take(usize::try_from(position).unwrap_or(usize::MAX)).rev();
         events.take_while(|event| event.at == at && !matches!(event.what, What::Act { .. })).count()
     }
 }
@@ -228,7 +228,7 @@ impl Twin {
             let switches = |note: &Note| matches!(note, Note::Switched { change: Change::Replicas(_), .. });
             let mut copied = run.clone();
             let has_switched = |run: &Recording| {
-                run.trace.events.iter().next_back().is_some_and(|last| last.notes.iter().any(switches))
+                run.trace.events().iter().next_back().is_some_and(|last| last.notes.iter().any(switches))
             };
             while !has_switched(&copied) && copied.len() < position + COPYING && copied.advance() {}
             // If a fault keeps the higher N from taking effect, do not wait: the steps run with the existing replicas.
@@ -413,7 +413,7 @@ impl Twin {
         let performed =
             |run: &Recording| run.trace.acts().find(|(_, event)| is_it(event)).map(|(_, event)| event.at);
         if performed(&self.run).is_none() {
-            self.run_while(|run| !run.trace.events.last().is_some_and(is_it))?;
+            self.run_while(|run| !run.trace.events().last().is_some_and(is_it))?;
         }
         let Some(here) = performed(&self.run) else { return Ok(false) };
         self.anchor = (at, here);
@@ -456,14 +456,14 @@ impl Twin {
         id: MessageId,
         at: Time,
     ) -> Result<Option<(MessageId, Time)>, TwinError> {
-        let Some(wanted) = original.trace.messages.get(id.0 as usize) else { return Ok(None) };
+        let Some(wanted) = original.trace.messages().get(id.0 as usize) else { return Ok(None) };
         let purpose = |run: &Recording, MessageRecord { envelope, .. }: &MessageRecord| {
             let request = envelope.message.request().and_then(|request| run.trace.op(request));
             (envelope.from, envelope.to, envelope.message.kind(), request.map(|op| op.id.clone()))
         };
         let sought = purpose(original, wanted);
         let find = |run: &Recording| {
-            let ids = (0..u32::try_from(run.trace.messages.len()).unwrap_or(u32::MAX))
+            let ids = (0..u32::try_from(run.trace.messages().len()).unwrap_or(u32::MAX))
                 .rev()
                 .take(RECENT)
                 .map(MessageId);

@@ -1,12 +1,16 @@
-//! An append-only list and table for the records of a world. A clone shares its items with the original: it costs one pointer
-//! per block of items, and a later change copies one block.
+//! A list and a table that grow at their ends, for the records of a world and of a trace. A clone shares its items with the original:
+//! it costs one pointer per block of items, and a later change copies one block.
+
+mod slice;
+
+pub use slice::{Iter, Slice};
 
 use rpds::HashTrieMapSync;
 use std::hash::{BuildHasherDefault, DefaultHasher, Hash};
 use std::sync::Arc;
 
-/// An append-only list, stored in blocks that its clones share.
-#[derive(Clone, Debug)]
+/// A list that is stored in blocks, which its clones share. All blocks but the last are full.
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Growing<T>(Vec<Arc<Vec<T>>>);
 
 /// The number of items per block. Larger blocks make the first change after a clone slower; smaller ones make cloning slower.
@@ -53,15 +57,33 @@ impl<T: Clone> Growing<T> {
         Arc::make_mut(self.0.get_mut(block)?).get_mut(place)
     }
 
-    /// The number of items.
-    fn len(&self) -> u64 {
-        let full = self.0.len().saturating_sub(1) * BLOCK;
-        (full + self.0.last().map_or(0, |block| block.len())) as u64
+    /// A mutable reference to the last item.
+    pub(crate) fn last_mut(&mut self) -> Option<&mut T> {
+        Arc::make_mut(self.0.last_mut()?).last_mut()
     }
 
-    /// All items, the latest first.
-    pub(crate) fn latest(&self) -> impl Iterator<Item = &T> {
-        self.0.iter().rev().flat_map(|block| block.iter().rev())
+    /// The first `count` items, which share their full blocks with this list.
+    pub(crate) fn first(&self, count: usize) -> Self {
+        let (full, rest) = (count / BLOCK, count % BLOCK);
+        let last = (rest > 0).then(|| Arc::new(self.0[full][..rest].to_vec()));
+        Self(self.0[..full].iter().cloned().chain(last).collect())
+    }
+
+    /// Calls `change` for each item that `needs_change`. The blocks without such an item stay shared.
+    pub(crate) fn change_where(&mut self, needs_change: impl Fn(&T) -> bool, change: impl Fn(&mut T)) {
+        for block in self.0.iter_mut().filter(|block| block.iter().any(&needs_change)) {
+            Arc::make_mut(block).iter_mut().filter(|item| needs_change(item)).for_each(&change);
+        }
+    }
+
+    /// The number of items.
+    pub(crate) fn len(&self) -> usize {
+        self.0.len().saturating_sub(1) * BLOCK + self.0.last().map_or(0, |block| block.len())
+    }
+
+    /// All items.
+    pub(crate) fn all(&self) -> Slice<'_, T> {
+        Slice::new(&self.0, 0..self.len())
     }
 
     fn place(number: u64) -> Option<(usize, usize)> {
@@ -90,7 +112,7 @@ impl<K: Clone + Eq + Hash, V: Clone> Table<K, V> {
     /// The row of the key, for several accesses with one lookup. Inserts as [`Table::entry_with`] does.
     pub(crate) fn row(&mut self, key: &K, value: impl FnOnce() -> V) -> Row {
         Row(self.numbers.get(key).copied().unwrap_or_else(|| {
-            let number = self.values.len();
+            let number = self.values.len() as u64;
             self.numbers.insert_mut(key.clone(), number);
             self.values.push(value());
             number
@@ -114,13 +136,31 @@ mod tests {
         let before = all.clone();
         all.push(200);
         *all.get_mut(70).unwrap() = 7;
-        assert!(all.latest().copied().eq((0..=200).rev().map(|number| if number == 70 {
+        assert!(all.all().iter().rev().copied().eq((0..=200).rev().map(|number| if number == 70 {
             7
         } else {
             number
         })));
-        assert!(before.latest().copied().eq((0..200).rev()));
+        assert!(before.all().iter().rev().copied().eq((0..200).rev()));
         assert_eq!((before.get(199), before.get(200), all.get(200)), (Some(&199), None, Some(&200)));
+    }
+
+    #[test]
+    fn a_prefix_shares_the_blocks_that_it_does_not_change() {
+        let mut all = Growing::default();
+        (0..100).for_each(|number| all.push(number));
+        for count in 0..=100 {
+            let mut first = all.first(count);
+            assert!(first.all().iter().copied().eq(0..count));
+            first.push(7);
+            assert_eq!((first.len(), first.all().last()), (count + 1, Some(&7)));
+        }
+        let mut first = all.first(99);
+        first.change_where(|number| *number == 40, |number| *number = 0);
+        let shared: Vec<bool> =
+            first.0.iter().zip(&all.0).map(|(one, other)| Arc::ptr_eq(one, other)).collect();
+        assert_eq!(shared, [true, false, true, false]);
+        assert_eq!((first.get(40), all.get(40)), (Some(&0), Some(&40)));
     }
 
     #[test]

@@ -6,7 +6,7 @@ use super::{Draft, World};
 use crate::history::hints;
 use crate::history::links::MessageFault;
 use crate::history::snapshot::is_former_member;
-use crate::history::trace::{Loss, Trace, What};
+use crate::history::trace::{Loss, Origin, Trace, What};
 use crate::model::act::Act;
 use crate::model::vocabulary::ConfigChange;
 use crate::support::rng::Rng;
@@ -28,7 +28,10 @@ impl World {
             self.targets = None;
         }
         match act {
-            Act::Operation(operation) => self.invoke(&Arc::new(operation), &mut draft),
+            Act::Operation(operation) => {
+                let origin = if step.is_some() { Origin::Scripted } else { Origin::Manual };
+                self.invoke(&Arc::new(operation), origin, &mut draft);
+            }
             Act::Crash(node) => self.crash(node, &mut draft),
             Act::Restart(node) => {
                 let host = &self.hosts[node.index()];

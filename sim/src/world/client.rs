@@ -2,11 +2,11 @@
 
 use super::data::LOADER;
 use crate::history::causality::{Causality, Writes};
+use crate::history::trace::Failure;
 use crate::model::act::{Carried, Operation};
 use crate::model::references::OpOutcome;
-use crate::model::setup::Setup;
 use crate::support::growing::{Growing, Table};
-use ringside_core::node::outbox::{Answer, Ask, Outcome, Refusal};
+use ringside_core::node::outbox::{Answer, Ask, Outcome};
 use ringside_core::{Context, Key, RequestId, Siblings, Span, Time, VersionVector};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -87,7 +87,7 @@ impl Clients {
                 Some((session.context.clone(), Arc::clone(&session.seen)))
             }
             Carried::Of(id) => {
-                let (_, key, returned) = self.returned.latest().find(|(of, ..)| **of == **id)?;
+                let (_, key, returned) = self.returned.all().iter().rfind(|(of, ..)| **of == **id)?;
                 let mut saw = Writes::new();
                 // A context of another key covers none of this key's writes. The coordinator refuses it.
                 if *key == operation.key {
@@ -150,41 +150,16 @@ impl Clients {
     }
 }
 
-/// What an answer means to the client: the outcome, the versions, and the error if it is not `ok`. An error that begins
-/// with `unavailable` says that nothing was stored, so the request is safe to send again.
-pub(crate) fn outcome(
-    answer: &Answer,
-    is_write: bool,
-    setup: &Setup,
-) -> (OpOutcome, Option<Siblings>, Option<String>) {
+/// What an answer means to the client: the outcome, the versions, and the cause if it is not `ok`.
+pub(crate) fn outcome(answer: &Answer, is_write: bool) -> (OpOutcome, Option<Siblings>, Option<Failure>) {
     let late = if is_write { OpOutcome::Unknown } else { OpOutcome::Failed };
-    let (outcome, error) = match &answer.outcome {
-        Outcome::Stored(versions) | Outcome::Found(versions) => {
+    let (outcome, failure) = match answer.outcome {
+        Outcome::Stored(ref versions) | Outcome::Found(ref versions) => {
             return (OpOutcome::Ok, Some(versions.clone()), None);
         }
-        Outcome::Refused(refusal) => (OpOutcome::Failed, refused(*refusal, is_write, setup)),
-        Outcome::TimedOut { have, need } => {
-            let what = if is_write { "acks" } else { "replies" };
-            (late, format!("timed out: {have} of {need} {what}"))
-        }
-        Outcome::NotRepaired { have, need } => {
-            (late, format!("timed out: {have} of {need} replicas hold what was read"))
-        }
+        Outcome::Refused(refusal) => (OpOutcome::Failed, Failure::Refused(refusal)),
+        Outcome::TimedOut { have, need } => (late, Failure::TooFew { have, need }),
+        Outcome::NotRepaired { have, need } => (late, Failure::NotRepaired { have, need }),
     };
-    (outcome, None, Some(error))
-}
-
-fn refused(refusal: Refusal, is_write: bool, setup: &Setup) -> String {
-    match refusal {
-        Refusal::TooFewThere { centre, have, need } => {
-            let what = if is_write { "acks" } else { "replies" };
-            let centre = setup.centres.get(centre as usize).map_or("its datacenter", |centre| &centre.name);
-            format!("unavailable: {have} of {need} {what} from {centre}")
-        }
-        Refusal::TooFewNodes { have, need } => format!("unavailable: {have} of {need} replicas"),
-        Refusal::ContextOfAnotherKey => "refused: the context belongs to another key".to_owned(),
-        Refusal::ContextFromNowhere => {
-            "refused: the context claims writes that its coordinator never made".to_owned()
-        }
-    }
+    (outcome, None, Some(failure))
 }

@@ -5,7 +5,7 @@
 //! so their loss is a lost write like any other.
 
 use super::{Draft, World};
-use crate::history::trace::{Trace, What};
+use crate::history::trace::{Origin, Trace, What};
 use crate::model::act::{Act, Carried, Operation, OperationKind};
 use crate::model::scenario::ScenarioFile;
 use crate::model::setup::Setup;
@@ -78,8 +78,11 @@ impl World {
         }
         for Filler { key, versions, replicas } in filler {
             let (mut draft, dot) = (draft(&mut trace), versions.versions()[0].dot);
-            let (request, _) =
-                self.begin_request(&put(Setup::FILLER_NAME, &key, &value, replicas[0]), &mut draft);
+            let (request, _) = self.begin_request(
+                &put(Setup::FILLER_NAME, &key, &value, replicas[0]),
+                Origin::Preloaded,
+                &mut draft,
+            );
             let write = self.causality.minted(request, &key, dot);
             draft.wrote(request, dot, write);
             self.written(request, &key, write, &[]);
@@ -88,8 +91,8 @@ impl World {
                 Answer { outcome: Outcome::Stored(versions), replies: Vec::new() },
                 &mut draft,
             );
-            trace.preloaded(replicas);
-            trace.ops.last_mut().expect("it has been invoked").dot = Some((dot, 0));
+            trace.mark_preloaded(replicas);
+            trace.op_mut(request).dot = Some((dot, 0));
         }
         if data.is_empty() {
             return trace;
@@ -99,11 +102,11 @@ impl World {
         for (key, value) in data {
             let replicas = self.ring().preference(key, self.config.n);
             let mut draft = draft(&mut trace);
-            self.invoke(&put("data", key, value, replicas[0]), &mut draft);
+            self.invoke(&put("data", key, value, replicas[0]), Origin::Preloaded, &mut draft);
             while let Some(envelope) = self.direct.as_mut().and_then(Vec::pop) {
                 self.handle(envelope.to, Input::Delivered(envelope), &mut draft);
             }
-            trace.preloaded(replicas);
+            trace.mark_preloaded(replicas);
         }
         self.direct = None;
         for host in &mut self.hosts {

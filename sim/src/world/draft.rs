@@ -3,7 +3,7 @@
 use super::detail::{Detail, UNRECORDED};
 use super::{Due, Rank, World};
 use crate::history::causality::WriteId;
-use crate::history::trace::{Event, Loss, OpEnd, Trace, What};
+use crate::history::trace::{Event, Failure, Loss, OpEnd, Trace, What};
 use crate::model::act::Operation;
 use crate::model::references::{MessageId, OpOutcome};
 use ringside_core::node::outbox::Out;
@@ -60,7 +60,7 @@ impl<'a> Draft<'a> {
         if let Some(log) = &mut self.log {
             log.noted(node, &note, position);
             if matches!(self.event.what, What::Act { .. }) {
-                log.acted.entry(position).or_default().push(node);
+                log.reported(position, node);
             }
         }
         self.event.notes.push(note);
@@ -72,11 +72,11 @@ impl<'a> Draft<'a> {
         outcome: OpOutcome,
         returned: Option<Siblings>,
         replies: Vec<NodeId>,
-        error: Option<String>,
+        failure: Option<Failure>,
         position: u64,
     ) {
         if let Some(log) = &mut self.log {
-            let end = OpEnd { at: self.event.at, position, outcome, returned, replies, error };
+            let end = OpEnd { at: self.event.at, position, outcome, returned, replies, failure };
             log.ended(request, end);
         }
     }
@@ -108,10 +108,7 @@ impl World {
         }
         self.schedule_untimed();
         if let Some(log) = draft.log {
-            if matches!(draft.event.what, What::Act { .. }) {
-                log.acts.push(self.position);
-            }
-            log.events.push(draft.event);
+            log.happened(draft.event);
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use super::host::Waiting;
 use super::{Detail, Draft, Due, Rank, World, client};
-use crate::history::trace::{Trace, What};
+use crate::history::trace::{Failure, Origin, Trace, What};
 use crate::model::act::Operation;
 use crate::model::references::OpOutcome;
 use crate::model::setup::Centre;
@@ -17,6 +17,7 @@ impl World {
     pub(super) fn begin_request(
         &mut self,
         operation: &Arc<Operation>,
+        origin: Origin,
         draft: &mut Draft<'_>,
     ) -> (RequestId, Ask) {
         let id = RequestId(self.requests);
@@ -27,7 +28,7 @@ impl World {
             self.causality.asked(Arc::clone(&saw));
         }
         if let Some(log) = &mut draft.log {
-            log.invoked(id, operation, &ask, saw, self.now, self.position + 1);
+            log.invoked(operation, origin, &ask, saw, self.now, self.position + 1);
         }
         let patience = self.config.timeout.times(2);
         self.clients.wait(id, operation, self.now, patience);
@@ -35,8 +36,8 @@ impl World {
     }
 
     /// A client sends a request to a node, without delay or loss.
-    pub(super) fn invoke(&mut self, operation: &Arc<Operation>, draft: &mut Draft<'_>) {
-        let (id, ask) = self.begin_request(operation, draft);
+    pub(super) fn invoke(&mut self, operation: &Arc<Operation>, origin: Origin, draft: &mut Draft<'_>) {
+        let (id, ask) = self.begin_request(operation, origin, draft);
         let host = Arc::make_mut(&mut self.hosts[operation.via.index()]);
         if host.node.is_some() {
             let request = Request { id, key: operation.key.clone(), ask };
@@ -45,8 +46,7 @@ impl World {
             }
             self.handle(operation.via, Input::Asked(request), draft);
         } else if let Some(waiting) = self.clients.stop(id) {
-            let error = format!("unavailable: node {} is down", self.scenario.setup.name(operation.via));
-            draft.end(id, OpOutcome::Failed, None, Vec::new(), Some(error), self.position + 1);
+            draft.end(id, OpOutcome::Failed, None, Vec::new(), Some(Failure::NodeDown), self.position + 1);
             self.ended(waiting.operation, draft);
         }
     }
@@ -86,7 +86,7 @@ impl World {
         self.targets = Some(targets);
         let what = What::Asked(Operation::clone(&operation), RequestId(self.requests));
         let mut draft = Draft::new(self.now, what, log);
-        self.invoke(&operation, &mut draft);
+        self.invoke(&operation, Origin::Workload, &mut draft);
         self.finish(draft);
         self.plan_next(load);
     }
@@ -122,21 +122,20 @@ impl World {
     pub(super) fn give_up(&mut self, request: RequestId, draft: &mut Draft<'_>) {
         let waiting = self.clients.stop(request).expect("only a waiting client loses patience");
         let outcome = if waiting.operation.kind.is_write() { OpOutcome::Unknown } else { OpOutcome::Failed };
-        let error = format!("no answer within {}", waiting.patience);
+        let failure = Failure::Unanswered(waiting.patience);
         self.request_ended(request, &waiting.operation, outcome);
-        draft.end(request, outcome, None, Vec::new(), Some(error), self.position + 1);
+        draft.end(request, outcome, None, Vec::new(), Some(failure), self.position + 1);
         self.ended(waiting.operation, draft);
     }
 
     pub(super) fn answer(&mut self, request: RequestId, answer: Answer, draft: &mut Draft<'_>) {
         let Some(waiting) = self.clients.stop(request) else { return };
-        let (outcome, returned, error) =
-            client::outcome(&answer, waiting.operation.kind.is_write(), &self.scenario.setup);
+        let (outcome, returned, failure) = client::outcome(&answer, waiting.operation.kind.is_write());
         if let Some(returned) = &returned {
             self.clients.learn(&waiting, returned, &self.causality);
         }
         self.request_ended(request, &waiting.operation, outcome);
-        draft.end(request, outcome, returned, answer.replies.clone(), error, self.position + 1);
+        draft.end(request, outcome, returned, answer.replies.clone(), failure, self.position + 1);
         self.ended(waiting.operation, draft);
         if self.detail != Detail::Nothing {
             draft.event.answers.push((request, answer));

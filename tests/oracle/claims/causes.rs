@@ -148,7 +148,7 @@ fn of_stale_read(facts: &Facts<'_>, write: &Op, get: &Op, cause: Staleness) -> (
 fn explained_by<'a>(facts: &Facts<'a>, claim: Claim, words: &str) -> Option<(Vec<&'a Op>, String)> {
     let judged =
         Some(facts.judgement(claim)).filter(|it| it.verdict == Verdict::Broken && it.why.contains(words))?;
-    let ops = facts.run.trace().ops.iter().filter(|op| judged.ops.contains(&op.id));
+    let ops = facts.run.trace().ops().iter().filter(|op| judged.ops.contains(&op.id));
     Some((ops.collect(), judged.why.clone()))
 }
 
@@ -233,7 +233,7 @@ fn of_lost_write(facts: &Facts<'_>) -> Vec<Named> {
         for clause in ["whose removal began", "whose replacement began", "which left the ring"] {
             add("a former member", format!("{name}, {clause}"), words.contains(clause) && has_had_it());
         }
-        let mut expiries = facts.run.trace().hints.iter().filter(|hint| hint.holder == node);
+        let mut expiries = facts.run.trace().hints().iter().filter(|hint| hint.holder == node);
         let has_expired = expiries
             .any(|hint| had_it_before(node, hint.position) && !had_it_before(node, hint.position + 1));
         add("an expired hint", format!("{name}, where the hint"), has_expired);

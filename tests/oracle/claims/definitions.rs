@@ -67,7 +67,7 @@ fn appearances<'a>(facts: &Facts<'a>) -> Vec<Appearance<'a>> {
     }
     let is_routine = |note: &Note| matches!(note, Note::Suspects { .. } | Note::Trusts { .. });
     let mut cursor = Cursor::default();
-    for (at, event) in (1..).zip(&facts.run.trace().events) {
+    for (at, event) in (1..).zip(facts.run.trace().events()) {
         // A node that restarts from its own disk gains nothing.
         if matches!(event.what, What::Act { request: None, .. }) || event.notes.iter().all(is_routine) {
             continue;

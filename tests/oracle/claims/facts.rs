@@ -28,7 +28,7 @@ impl<'a> Facts<'a> {
     pub(super) fn of(run: &'a Recording) -> Self {
         Self {
             run,
-            key: run.trace().ops.last().expect("a story has requests").key.clone(),
+            key: run.trace().ops().last().expect("a story has requests").key.clone(),
             judgements: run.judge(run.len()),
         }
     }
@@ -39,12 +39,12 @@ impl<'a> Facts<'a> {
 
     /// The puts and deletes that have made a version.
     pub(super) fn writes(&self) -> impl Iterator<Item = &'a Op> {
-        self.run.trace().ops.iter().filter(|op| op.key == self.key && op.write.is_some())
+        self.run.trace().ops().iter().filter(|op| op.key == self.key && op.write.is_some())
     }
 
     /// The successful gets, each with the position of its end.
     pub(super) fn gets(&self) -> impl Iterator<Item = (&'a Op, u64)> + use<'a> {
-        let gets = self.run.trace().ops.iter().filter(|op| op.kind == OpKind::Get);
+        let gets = self.run.trace().ops().iter().filter(|op| op.kind == OpKind::Get);
         gets.filter_map(|get| Some((get, succeeded(get)?)))
     }
 
@@ -58,7 +58,7 @@ impl<'a> Facts<'a> {
 
     pub(super) fn notes(&self) -> impl Iterator<Item = (u64, &'a Note)> + use<'a> {
         (1..)
-            .zip(&self.run.trace().events)
+            .zip(self.run.trace().events())
             .flat_map(|(at, event)| event.notes.iter().map(move |note| (at, note)))
     }
 

@@ -12,7 +12,7 @@ pub(super) fn diverges(facts: &Facts<'_>) -> bool {
     let stored = |node: NodeId| end.nodes[node.index()].store.get(&facts.key);
     let purged = |node: NodeId| {
         let trace = facts.run.trace();
-        let turns = trace.events.iter().filter(|event| match event.what {
+        let turns = trace.events().iter().filter(|event| match event.what {
             What::Woke(own, _) => own == node,
             // A message may arrive just as a grace period ends.
             What::Delivered(id) => {
@@ -71,7 +71,7 @@ fn disks<'a>(facts: &Facts<'a>) -> Vec<Disk<'a>> {
     let mut disks: Vec<Disk<'a>> = setup.nodes().map(|node| fresh(&before, node)).collect();
     let mut started_on = disks.clone();
     let is_routine = |note: &Note| matches!(note, Note::Learned { .. });
-    let events = (1..).zip(&facts.run.trace().events);
+    let events = (1..).zip(facts.run.trace().events());
     for (at, event) in
         events.filter(|(_, it)| matches!(it.what, What::Act { .. }) || !it.notes.iter().all(is_routine))
     {

@@ -35,7 +35,7 @@ pub(super) const fn step(message: &MessageRecord) -> Option<(ExchangeId, &Compar
 }
 
 fn roots<'a>(reading: &Reading<'a>) -> Vec<(MessageId, &'a MessageRecord)> {
-    let all = (0..).map(MessageId).zip(&reading.run.trace().messages);
+    let all = (0..).map(MessageId).zip(reading.run.trace().messages());
     let sent =
         all.filter(|(_, message)| message.sent_at <= reading.now.position && message.copy_of.is_none());
     sent.filter(|(_, message)| matches!(step(message), Some((_, Comparison::Root(_))))).collect()

@@ -208,7 +208,7 @@ fn is_rounded_down(shown: &str, time: Span, to_ms: u64) -> Option<bool> {
 /// The member's counters in the messages of the last round.
 fn carried(s: &Shown<'_>) -> Vec<Pulse> {
     let now = &s.reading().now;
-    let sent = s.reading().run.trace().messages.iter().rev().skip_while(|it| it.sent_at > now.position);
+    let sent = s.reading().run.trace().messages().iter().rev().skip_while(|it| it.sent_at > now.position);
     let recent = sent.take_while(|it| Some(now.at.since(it.sent)) < now.config.gossip);
     let counters = recent.filter_map(|message| match &message.envelope.message {
         Message::Gossip(Exchange::Digest { lines, .. }) => {

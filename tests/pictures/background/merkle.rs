@@ -315,7 +315,7 @@ fn differ_now(s: &Shown<'_>) -> Option<bool> {
 fn is_past(s: &Shown<'_>) -> Option<bool> {
     let since = s.exchange?.last().position + 1..=s.reading().now.position;
     let has_write =
-        s.reading().run.trace().ops.iter().any(|op| op.kind.is_write() && since.contains(&op.start_at));
+        s.reading().run.trace().ops().iter().any(|op| op.kind.is_write() && since.contains(&op.start_at));
     Some(has_write && s.exchange?.in_flight().next().is_none())
 }
 
@@ -452,7 +452,7 @@ fn stored(s: &Shown<'_>, then: &Snapshot, side: usize, key: &Key) -> Option<Stri
 fn has_held(s: &Shown<'_>, words: &str, still: bool) -> Option<bool> {
     let exchange = s.exchange?;
     let side = side_at(s)?;
-    let keys = s.reading().run.trace().ops.iter().map(|op| &op.key);
+    let keys = s.reading().run.trace().ops().iter().map(|op| &op.key);
     let mut open = keys.filter(|key| {
         !(0..=exchange.shape.depth()).any(|depth| exchange.matches(exchange.above(key, depth)))
     });

@@ -268,7 +268,7 @@ impl Examiner {
         let run = shown.reading().run;
         let mut keys = run
             .trace()
-            .ops
+            .ops()
             .iter()
             .map(|op| &op.key)
             .chain(run.file().ring_options().keys().map(|(key, _)| key));

@@ -136,7 +136,7 @@ impl Examiner {
             let are_held = holders.is_none_or(|said| subject.all(said[0], holds_hint) == Some(true));
             let has_handed = |node: NodeId| {
                 let mut records =
-                    reading.run.trace().hints.iter().filter(|it| it.position <= reading.now.position);
+                    reading.run.trace().hints().iter().filter(|it| it.position <= reading.now.position);
                 records.any(|it| it.holder == node && it.fact == HintFact::Delivered)
             };
             let givers = parts("{} ha{} handed {} to {}.", sentence.trim_start_matches("Node "));
@@ -157,7 +157,7 @@ impl Examiner {
                     &mut trial,
                     Action::Ask(request.clone().near(session.client_at(*node), vec![*node])).into(),
                 );
-                let end = trial.recording().trace().ops.last().and_then(|op| op.end.as_ref());
+                let end = trial.recording().trace().ops().last().and_then(|op| op.end.as_ref());
                 self.expect(
                     !is_sent || end.is_none_or(|end| end.outcome != OpOutcome::Ok),
                     "a request that was ruled out succeeds",

@@ -116,7 +116,7 @@ const KEYS: &[Rule] = &[
         let key = key_above(s)?;
         let reading = s.reading();
         s.subject.all(&said[0].replace('/', ", "), |node| {
-            if reading.run.trace().ops.is_empty() {
+            if reading.run.trace().ops().is_empty() {
                 reading.replicas(&key).contains(&node)
             } else {
                 !reading.stored(node, &key).is_empty()

@@ -33,7 +33,7 @@ fn arrows(view: StageView, scene: &Scene<'_>, widths: &[f64]) -> BTreeSet<[NodeI
 
 /// The senders and receivers of the messages whose delivery after position `since` has a note of this kind.
 fn deliveries(view: &View<'_>, since: u64, is_wanted: impl Fn(&Note) -> bool) -> Vec<[NodeId; 2]> {
-    let events = view.trace().events[since as usize..view.position as usize].iter();
+    let events = view.trace().events().range(since as usize..view.position as usize).iter();
     let ends =
         events.filter(|event| event.notes.iter().any(&is_wanted)).filter_map(|event| match event.what {
             What::Delivered(id) => Some(&view.trace().message(id).envelope),
@@ -91,7 +91,7 @@ fn recover(session: &mut Session, dice: &mut Dice) -> u64 {
         rest_after(session, if dice.below(2) == 0 { put(value) } else { Seek::Play.into() });
     }
     assert!(rest_after(session, act(end)));
-    *session.recording().trace().acts.last().expect("the end is an action")
+    *session.recording().trace().act_positions().last().expect("the end is an action")
 }
 
 #[test]
@@ -203,7 +203,7 @@ fn a_node_that_avoids_a_peer_says_why() {
     {
         rest_after(&mut session, intent);
     }
-    let heal = *session.recording().trace().acts.last().unwrap();
+    let heal = *session.recording().trace().act_positions().last().unwrap();
     rest_after(&mut session, Seek::Position(heal).into());
     assert_has(&said(&session), &["|avoids C|after a timeout|"]);
 }

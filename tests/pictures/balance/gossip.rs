@@ -100,9 +100,11 @@ pub(super) const RULES: &[Rule] = &[
     ("each keeps the higher counters", |s, _| {
         let digest = digests(s).next_back()?;
         let pair = [digest.envelope.from, digest.envelope.to];
-        let events = &s.reading.run.trace().events;
-        let next_round =
-            events[digest.sent_at as usize..].iter().take_while(|it| !matches!(it.what, What::Woke(..)));
+        let events = s.reading.run.trace().events();
+        let next_round = events
+            .range(digest.sent_at as usize..)
+            .iter()
+            .take_while(|it| !matches!(it.what, What::Woke(..)));
         let positions = [digest.sent_at, digest.sent_at + next_round.count() as u64];
         let [before, after] = positions.map(|position| Reading::at(s.reading.run, position));
         let both = |reading, member| pair.map(|node| counter(&Subject { reading, ..*s }, node, member));
@@ -125,7 +127,7 @@ pub(super) const RULES: &[Rule] = &[
 /// The messages that have begun an exchange so far.
 fn digests<'a>(s: &Subject<'a>) -> impl DoubleEndedIterator<Item = &'a MessageRecord> {
     let position = s.reading.now.position;
-    s.reading.run.trace().messages.iter().filter(move |message| {
+    s.reading.run.trace().messages().iter().filter(move |message| {
         message.sent_at <= position
             && matches!(message.envelope.message, Message::Gossip(Exchange::Digest { .. }))
     })

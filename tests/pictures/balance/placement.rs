@@ -94,7 +94,7 @@ impl<'a> Rebalance<'a> {
             living.any(|node| then.counts(node, key) && !then.kept(node, key).is_empty())
         };
         let stranded = keys.iter().filter(|key| !survives(key)).cloned().collect();
-        if run.trace().ops.iter().all(|op| !op.kind.is_write()) {
+        if run.trace().ops().iter().all(|op| !op.kind.is_write()) {
             keys.extend(old.options().keys().map(|(key, _)| key.clone()));
         }
         let earlier = plan.log()[..*epoch as usize - 1].to_vec();
@@ -252,7 +252,7 @@ pub(crate) fn stores(then: &Snapshot, node: NodeId, key: &Key) -> bool {
 /// The keys of the transfers that arrived at these positions and were not ignored, each with its receiver.
 fn delivered(trace: &Trace, positions: RangeInclusive<u64>) -> BTreeSet<(&Key, NodeId)> {
     let mut copies = BTreeSet::new();
-    for message in &trace.messages {
+    for message in trace.messages() {
         let Message::Transfer(Transfer::Batch { keys, .. } | Transfer::Owed { keys, .. }) =
             &message.envelope.message
         else {

@@ -104,14 +104,14 @@ pub(super) const RULES: &[Rule] = &[
 fn to_come<'a>(s: &Subject<'a>) -> Option<Vec<&'a Op>> {
     let key = s.key?;
     let is_ahead = |op: &&Op| op.key == *key && op.dot.is_some_and(|(_, made)| made > s.reading.now.position);
-    Some(s.reading.run.trace().ops.iter().filter(is_ahead).collect())
+    Some(s.reading.run.trace().ops().iter().filter(is_ahead).collect())
 }
 
 /// The writes to come that will carry these entries, and whose clients have received them already.
 fn waiting<'a>(s: &Subject<'a>, entries: &str) -> Option<Vec<&'a Op>> {
     let has_received = |write: &Op| {
         let own =
-            s.reading.run.trace().ops.iter().filter(|op| op.client == write.client && op.key == write.key);
+            s.reading.run.trace().ops().iter().filter(|op| op.client == write.client && op.key == write.key);
         let mut answers = own.filter_map(|op| op.end_by(s.reading.now.position)?.returned.as_ref());
         answers.any(|answer| is_clock(s, answer.clock(), entries))
     };
@@ -223,7 +223,7 @@ fn covers(write: &Op, dot: Dot) -> bool {
 
 /// How many writes of any key were made up to a dot, with a dot that `counts`.
 fn writes_up_to(s: &Subject<'_>, last: Dot, counts: impl Fn(Dot) -> bool) -> usize {
-    let dots = s.reading.run.trace().ops.iter().filter_map(|op| op.dot);
+    let dots = s.reading.run.trace().ops().iter().filter_map(|op| op.dot);
     dots.filter(|(dot, _)| counts(*dot) && (dot.actor.boot, dot.counter) <= (last.actor.boot, last.counter))
         .count()
 }

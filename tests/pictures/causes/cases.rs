@@ -20,7 +20,7 @@ fn after<T>(story: &str, look: impl FnOnce(&Scene<'_>) -> T) -> T {
     let file = ScenarioFile::parse(&format!("ringside = 2\n{RING}\n{story}")).expect("it is valid");
     let mut run = Recording::open(file, Vec::new());
     run.run_story(6_000);
-    let last = *run.trace().acts.last().expect("it has steps");
+    let last = *run.trace().act_positions().last().expect("it has steps");
     let request = run.trace().requests().last().filter(|op| op.start_at == last);
     let position = request.and_then(|op| moments(&run, op).pop_last()).unwrap_or(last);
     at(&run, &Story::of(&run), position, |scene, _| look(scene))

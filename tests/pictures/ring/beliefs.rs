@@ -71,7 +71,7 @@ pub(super) fn check(picture: &Picture<'_>, op: &Op, checked: &mut Checked) {
         own.any(|line| line.members.as_ref().is_none_or(|members| members.contains(&member)))
     };
     let has_datacenters = !reading.run.setup().centres.is_empty();
-    let is_refused = op.end.as_ref().is_some_and(|end| end.refused().is_some());
+    let is_refused = op.end.as_ref().is_some_and(|end| end.is_unavailable());
     let asks_all = op.kind.is_write() || !reading.run.setup().config.reads_only_needed();
     let replicas = reading.preference(op);
     if let Some(choice) = &coordinator {
@@ -113,7 +113,7 @@ pub(super) fn check(picture: &Picture<'_>, op: &Op, checked: &mut Checked) {
 fn choices(picture: &Picture<'_>, op: &Op) -> [Option<Choice>; 2] {
     let run = picture.reading.run;
     let messages = || op.sent.iter().map(|id| run.trace().message(*id));
-    let refusal = op.end.as_ref().filter(|end| end.refused().is_some()).map(|end| end.position);
+    let refusal = op.end.as_ref().filter(|end| end.is_unavailable()).map(|end| end.position);
     let first = messages().next().map(|sent| sent.sent_at).or(refusal);
     let forwarder =
         first.filter(|at| op.coordinator.is_none_or(|(_, since)| *at < since)).map(|at| (op.via, at));

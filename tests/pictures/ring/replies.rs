@@ -110,7 +110,7 @@ pub(super) fn check_siblings(picture: &Picture<'_>, op: &Op, checked: &mut Check
 
 /// The coordinator's own copy, and the first reply of each other node. A write has none.
 fn arrived<'a>(reading: &Reading<'a>, op: &'a Op) -> Vec<Reply<'a>> {
-    let is_refused = op.end.as_ref().is_some_and(|end| end.refused().is_some());
+    let is_refused = op.end.as_ref().is_some_and(|end| end.is_unavailable());
     let own = op.coordinator.zip(op.own.as_ref()).filter(|_| !is_refused);
     let mut all = Vec::from_iter(own.map(|((node, arrival), versions)| Reply { node, versions, arrival }));
     for sent in reading.messages(op, Kind::ReadReply) {

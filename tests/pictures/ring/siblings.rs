@@ -108,6 +108,6 @@ fn covers(write: &Op, kept: &Op) -> bool {
 
 /// Whether the client of `write` had received `kept` in an answer before.
 fn has_received(reading: &Reading<'_>, write: &Op, kept: &Op) -> bool {
-    let mut own = reading.run.trace().ops.iter().filter(|op| op.client == write.client);
+    let mut own = reading.run.trace().ops().iter().filter(|op| op.client == write.client);
     own.any(|op| succeeded(op, write.start_at - 1) && reading.returned(op).contains(&kept))
 }

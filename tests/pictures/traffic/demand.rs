@@ -83,7 +83,7 @@ impl<'a> Covered<'a> {
         let stands_in = |note: &Note| matches!(note, Note::StandsIn { fallback, .. } if *fallback == node);
         let is_fallback =
             self.run.trace().event(since).is_some_and(|event| event.notes.iter().any(stands_in));
-        let is_refused = op.end.as_ref().is_some_and(|end| end.refused().is_some());
+        let is_refused = op.end.as_ref().is_some_and(|end| end.is_unavailable());
         !is_refused
             && if op.kind.is_write() {
                 op.dot.is_some() && (is_replica || is_fallback)

@@ -325,7 +325,7 @@ fn a_lane_names_its_site_its_link_or_its_loss() {
 fn a_lane_names_no_site_that_has_a_node_without_its_fault() {
     let run = run(&with_steps(&["pause = 'west'", "join = 'H'"]));
     let end = run.load_period(run.len()).and_then(|load| load.ends).expect("it has ended");
-    assert_eq!(lanes(&run, run.trace().acts[4])[0], "west paused: since 1 s.");
+    assert_eq!(lanes(&run, run.trace().act_positions()[4])[0], "west paused: since 1 s.");
     assert_eq!(lanes(&run, end)[0], "west/r1 and G paused: since 1 s.");
 }
 

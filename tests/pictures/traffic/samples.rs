@@ -29,7 +29,7 @@ pub(super) fn copies(run: &Recording, before: Time) -> [usize; 2] {
         op.kind.is_write() && (op.is_preloaded() || end.is_some_and(|end| end.at + timeout < time))
     };
     let mut stale = BTreeSet::new();
-    for write in run.trace().ops.iter().filter(is_due) {
+    for write in run.trace().ops().iter().filter(is_due) {
         let (dot, minted) = write.dot.expect("it was acknowledged");
         for node in now.owners(&write.key) {
             let has = now.nodes[node.index()].store.get(&write.key).is_some_and(|copy| {

@@ -93,7 +93,7 @@ impl Cluster {
             .session
             .recording()
             .trace()
-            .ops
+            .ops()
             .iter()
             .filter(|op| op.start_at <= self.session.position() && op.key == *key);
         let values =

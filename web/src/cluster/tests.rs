@@ -344,7 +344,7 @@ fn a_step_of_the_text_has_the_moment_of_its_outcome() {
     let mut cluster = Cluster::open(text, None).unwrap();
     let [crash, put, restart] =
         [0, 1, 2].map(|step| figure::time_named(&cluster.step_moment(text, step).unwrap()).unwrap());
-    let op = &cluster.session.recording().trace().ops[0];
+    let op = &cluster.session.recording().trace().ops()[0];
     assert!(crash < op.start && op.end.as_ref().unwrap().at <= put && put < restart);
     assert_eq!(cluster.step_moment(text, 3), None);
 

@@ -38,7 +38,7 @@ struct OpSummary<'a> {
     outcome: Option<&'static str>,
     values: Vec<&'a str>,
     replies: Vec<&'a str>,
-    error: Option<&'a str>,
+    error: Option<String>,
 }
 
 /// Reads a scenario file, and gives it back in the form of `ScenarioFile::from_encoded`.
@@ -190,6 +190,6 @@ fn summarise<'a>(recording: &'a Recording, op: &'a Op) -> OpSummary<'a> {
         replies: end
             .map(|end| end.replies.iter().map(|node| setup.name(*node)).collect())
             .unwrap_or_default(),
-        error: end.and_then(|end| end.error.as_deref()),
+        error: op.error_by(recording.len(), setup),
     }
 }

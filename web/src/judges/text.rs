@@ -26,7 +26,7 @@ mod tests {
         let scenario = Scenario::parse(builtin("one-put-three-copies").unwrap()).unwrap();
         let mut run = Recording::new(scenario);
         run.run_to_end();
-        let end = run.trace().ops[0].end.as_ref().map(|end| (end.at, end.position)).unwrap();
+        let end = run.trace().ops()[0].end.as_ref().map(|end| (end.at, end.position)).unwrap();
         let run = run.branch(end.1, end.0, Act::Crash(NodeId(1))).unwrap();
         let text = write(&run.file().to_bytes(), &share::acts_to_bytes(run.acts())).unwrap();
         let last = Scenario::parse(&text).unwrap().steps.pop().unwrap();

@@ -203,7 +203,7 @@ fn miss_writes(
     lose_writes(rehearsal, &requests, stale, deadline)?;
     rehearsal.wait_a_moment()?;
     let mut ends = requests.iter().filter_map(|request| rehearsal.trace().op(*request)?.end.as_ref());
-    if ends.any(|end| end.refused().is_some()) {
+    if ends.any(|end| end.is_unavailable()) {
         return Err(
             "No replica can miss a write while writes are refused. Lower W, or end the other faults first."
                 .to_owned(),
@@ -221,7 +221,7 @@ fn run_repair(rehearsal: &mut Rehearsal, fresh: NodeId, stale: NodeId) -> Result
         !now.under_way.iter().any(|id| compares(&trace.message(*id).envelope.message))
     })?;
     let trace = rehearsal.trace();
-    Ok(trace.events[from..rehearsal.here().position as usize].iter().any(|event| {
+    Ok(trace.events().range(from..rehearsal.here().position as usize).iter().any(|event| {
         let What::Delivered(id) = event.what else { return false };
         let envelope = &trace.message(id).envelope;
         envelope.to == stale

@@ -95,7 +95,7 @@ impl Rehearsal {
 
     /// The position at which the latest request outside a workload was answered, if the answer was stale.
     pub(super) fn stale_answer(&self) -> Option<u64> {
-        let mut begun = self.trace().ops.iter().rev().filter(|op| op.start_at <= self.here.position);
+        let mut begun = self.trace().ops().iter().rev().filter(|op| op.start_at <= self.here.position);
         let last = begun.find(|op| !op.is_of_workload()).filter(|op| self.is_stale(op.request))?;
         last.end.as_ref().map(|end| end.position)
     }
@@ -196,7 +196,7 @@ impl Rehearsal {
     }
 
     pub(super) fn next_put(&self, client: &str, via: NodeId, key: &Key, context: Carried) -> Operation {
-        let mut begun = self.trace().ops.iter().rev().filter(|op| op.start_at <= self.here.position);
+        let mut begun = self.trace().ops().iter().rev().filter(|op| op.start_at <= self.here.position);
         let last = begun.find_map(|op| {
             VALUES.iter().position(|known| matches!(&op.kind, OpKind::Put(value) if value.as_str() == *known))
         });
@@ -215,7 +215,7 @@ impl Rehearsal {
     pub(super) fn send(&mut self, operation: Operation) -> Result<RequestId, String> {
         self.act(Act::Operation(operation))?;
         self.recording.mark_picked([self.recording.acts().len() - 1]);
-        Ok(self.trace().ops.last().expect("it was just asked").request)
+        Ok(self.trace().ops().last().expect("it was just asked").request)
     }
 
     /// Waits for the latest request of a key, so that the next one is not concurrent with it.

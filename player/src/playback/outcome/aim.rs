@@ -208,17 +208,18 @@ fn end_of_handoffs(run: &mut Run, from: u64, earliest: u64) -> u64 {
 /// The first position from `end` on at which the hints that were replayed since `from`, and their acks, have arrived or are lost.
 /// A node tries to deliver a new hint at once, so playback would otherwise rest with that hint halfway.
 fn after_hints_in_flight(run: &Run, from: u64, end: u64) -> u64 {
-    let messages = &run.recording().trace().messages;
+    let messages = run.recording().trace().messages();
     let sent = |position| messages.partition_point(|message| message.sent_at <= position);
     [Kind::Hint, Kind::HintAck].into_iter().fold(end, |end, kind| {
-        let of_kind = messages[sent(from)..sent(end)].iter().filter(|it| it.envelope.message.kind() == kind);
+        let of_kind =
+            messages.range(sent(from)..sent(end)).iter().filter(|it| it.envelope.message.kind() == kind);
         of_kind.filter_map(|message| message.fate).map(|fate| fate.position).fold(end, u64::max)
     })
 }
 
 /// The position of the last ring switch or range drop between the action at `from` and the next action; `None` if there is none.
 pub(crate) fn end_of_rebalancing(run: &Run, from: u64) -> Option<u64> {
-    let events = (from + 1..).zip(run.recording().trace().events.get(usize::try_from(from).ok()?..)?);
+    let events = (from + 1..).zip(run.recording().trace().events_between(from, u64::MAX));
     let undisturbed = events.take_while(|(_, event)| !matches!(event.what, What::Act { .. }));
     let is_an_end = |note: &Note| matches!(note, Note::Switched { .. } | Note::RangeDropped { .. });
     undisturbed.filter(|(_, event)| event.notes.iter().any(is_an_end)).last().map(|(position, _)| position)

@@ -96,8 +96,12 @@ impl Evidence<'_> {
     }
 
     fn has_note(&self, is_wanted: impl Fn(&Note) -> bool) -> bool {
-        let events =
-            &self.session.recording().trace().events[self.since as usize..self.session.position() as usize];
+        let events = self
+            .session
+            .recording()
+            .trace()
+            .events()
+            .range(self.since as usize..self.session.position() as usize);
         events.iter().flat_map(|event| &event.notes).any(is_wanted)
     }
 

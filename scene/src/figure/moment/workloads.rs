@@ -55,7 +55,7 @@ impl Search<'_> {
     /// Whether the story has no request but a workload's, and no step after that. Nothing else need be searched then.
     pub(super) fn is_only_workload(&self) -> bool {
         self.end_of_load.is_some_and(|end| {
-            let mut actions = self.recording.trace().acts.iter();
+            let mut actions = self.recording.trace().act_positions().iter();
             !actions.any(|action| (end + 1..=self.end).contains(action)) && !self.has_scripted_requests()
         })
     }

@@ -98,7 +98,7 @@ fn releases(view: &View<'_>) -> bool {
         let ways = record.earlier.iter().map(|(travel, _)| travel).chain(&record.travel);
         record.sent_at < view.position && ways.into_iter().any(|travel| travel.from_at == view.position)
     };
-    view.trace().messages.iter().any(is_released)
+    view.trace().messages().iter().any(is_released)
 }
 
 /// Narrates a replay. The messages that were sent again are taken from the event, not from the action.
@@ -231,7 +231,7 @@ fn repair(view: &View<'_>, node: NodeId) -> Sentence {
 
 /// Narrates an action on the single message `id`. Such an action has no effect if the message is not in flight.
 fn one_message(view: &View<'_>, id: MessageId, deed: Deed) -> Sentence {
-    let records = &view.trace().messages;
+    let records = view.trace().messages();
     let is_in_flight = |record: &&MessageRecord| {
         record.sent_at < view.position && record.fate.is_none_or(|fate| fate.position >= view.position)
     };

@@ -39,9 +39,8 @@ pub(super) fn asked(
             }
         };
         let rest = match op.end_by(view.position) {
-            Some(end) => end
-                .error
-                .clone()
+            Some(end) => op
+                .error_by(end.position, view.setup())
                 .map(|error| format!("{} receives an error: {error}.", text::client_first(&op.client))),
             None => Some(down),
         };

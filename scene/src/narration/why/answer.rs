@@ -2,13 +2,13 @@
 
 use super::{aside, at, chain, held_since, missed};
 use crate::View;
-use crate::facts::answer::Failure;
 use crate::facts::delivery::{discards, has_stored};
 use crate::facts::probe::probed;
 use crate::facts::progress::{Answered, Progress, Slot};
 use crate::facts::writes::made;
 use crate::narration::{text, wording};
 use ringside_core::{Kind, Level, NodeId, Note, Siblings, Versions, Wake};
+use ringside_sim::Failure;
 use ringside_sim::trace::OpKind;
 use ringside_sim::vocabulary::level_name;
 use ringside_sim::{MessageRecord, NodeState, Op, OpEnd, OpOutcome, What, plural};
@@ -19,7 +19,7 @@ pub(super) fn of(view: &View<'_>, op: &Op, most: usize) -> Vec<String> {
     // The request is explained as of its answer, since later events had no part in it.
     let then = View { position: end.map_or(view.position, |end| end.position), ..*view };
     let Some(progress) = Progress::of(&then, op).filter(|progress| !progress.slots.is_empty()) else {
-        return without_coordinator(&then, op, end);
+        return without_coordinator(&then, op);
     };
     let mut outcome = match end {
         None => vec![still_waiting(&then, op, &progress)],
@@ -32,7 +32,7 @@ pub(super) fn of(view: &View<'_>, op: &Op, most: usize) -> Vec<String> {
         outcome.push(result_of_get(&then, &progress, &returned));
         causes.extend(missed::of(&then, op, &progress));
     }
-    if let Some(end) = end.filter(|end| end.refused().is_some()) {
+    if let Some(end) = end.filter(|end| end.is_unavailable()) {
         causes.extend(believed_down(view, &progress, end));
     } else if end.is_none_or(|end| end.outcome != OpOutcome::Ok) {
         let silent = progress.slots.iter().filter(|slot| !has_answered(slot));
@@ -132,16 +132,15 @@ fn why_failed(view: &View<'_>, op: &Op, progress: &Progress, end: &OpEnd) -> Vec
     let limit = view.snapshot.config.timeout.to_string();
     let needs = answers(op, progress.need);
     let have = progress.have().to_string();
-    if let Some(available) = end.refused() {
+    if let Some(failure) = end.failure.filter(|failure| failure.is_unavailable()) {
+        let available = failure.detail(op, view.setup());
         let setting = setting(view, op, progress.need);
         return vec![format!("{setting}: {name} refused it at once, since it could count on {available}.")];
     }
     let mut sentences = vec![if progress.crashed {
         format!("{name} coordinated the request, and crashed before it could answer.")
-    } else if let Some(failure @ (Failure::NotRepaired { .. } | Failure::Unanswered)) =
-        Failure::of(view.trace(), op)
-    {
-        format!("{name} coordinated the request, but {}.", failure.clause(view, op, true))
+    } else if let Some(failure @ (Failure::NotRepaired { .. } | Failure::Unanswered(_))) = op.failure() {
+        format!("{name} coordinated the request, but {}.", wording::failure_clause(failure, view, op, true))
     } else {
         let shortfall =
             format!("{}: {name} needed {needs}, and had {have}", setting(view, op, progress.need));
@@ -197,11 +196,9 @@ fn are_concurrent(view: &View<'_>, versions: &Siblings) -> bool {
 
 /// One sentence for each fallback of a request: the replica that it replaced, and why.
 fn fallback_causes(view: &View<'_>, op: &Op) -> Vec<String> {
-    let until = usize::try_from(view.position).unwrap_or(usize::MAX).min(view.trace().events.len());
     let from = op.coordinator.map_or(op.start_at, |(_, since)| since).saturating_sub(1);
-    let events = usize::try_from(from).ok().and_then(|from| view.trace().events.get(from..until));
-    let notes =
-        events.into_iter().flatten().flat_map(|event| event.notes.iter().map(|note| (&event.what, note)));
+    let events = view.trace().events_between(from, view.position);
+    let notes = events.iter().flat_map(|event| event.notes.iter().map(|note| (&event.what, note)));
     let sentences = notes.filter_map(|(what, note)| {
         let Note::StandsIn { request, fallback, owner, believed_up, counts } = note else { return None };
         if *request != op.request {
@@ -317,8 +314,8 @@ pub(super) fn sent<'a>(
 ) -> impl Iterator<Item = &'a MessageRecord> {
     let request = op.request;
     let until = view.position;
-    let first = view.trace().messages.partition_point(|record| record.sent_at < op.start_at);
-    view.trace().messages[first..].iter().take_while(move |record| record.sent_at <= until).filter(
+    let first = view.trace().messages().partition_point(|record| record.sent_at < op.start_at);
+    view.trace().messages().range(first..).iter().take_while(move |record| record.sent_at <= until).filter(
         move |record| {
             let message = &record.envelope.message;
             (record.envelope.from, record.envelope.to) == (from, to)
@@ -349,10 +346,10 @@ pub(super) fn state(view: &View<'_>, record: &MessageRecord, position: u64) -> S
 }
 
 /// Explains a request that no node has begun to coordinate.
-fn without_coordinator(view: &View<'_>, op: &Op, end: Option<&OpEnd>) -> Vec<String> {
+fn without_coordinator(view: &View<'_>, op: &Op) -> Vec<String> {
     let via = view.name(op.via);
     let mut sentences = Vec::new();
-    let mut forwards = view.trace().messages.iter().filter(|record| record.sent_at <= view.position);
+    let mut forwards = view.trace().messages().iter().filter(|record| record.sent_at <= view.position);
     let forward = forwards.rfind(|record| {
         record.envelope.message.kind() == Kind::Forward
             && record.envelope.message.request() == Some(op.request)
@@ -392,7 +389,7 @@ fn without_coordinator(view: &View<'_>, op: &Op, end: Option<&OpEnd>) -> Vec<Str
             }
         }
     }
-    if let Some(error) = end.and_then(|end| end.error.as_ref()) {
+    if let Some(error) = op.error_by(view.position, view.setup()) {
         sentences.push(format!("{} received an error: {error}.", text::client_first(&op.client)));
     }
     sentences

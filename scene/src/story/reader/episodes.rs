@@ -59,7 +59,8 @@ impl Reader {
     /// Picks as the subject the anti-entropy exchange among those that an event begins: one that repairs the key of the latest
     /// request, which the ring shows, and then the most keys. `None` if it repairs fewer than `least`.
     pub(super) fn exchange(&mut self, trace: &Trace, event: &Event, least: usize) -> Option<Subject> {
-        let latest = trace.ops[..trace.ops.partition_point(|op| op.start_at <= self.position)].last();
+        let latest =
+            trace.ops().range(..trace.ops().partition_point(|op| op.start_at <= self.position)).last();
         let shown = latest.filter(|op| !op.is_of_workload() && !op.is_preloaded()).map(|op| &op.key);
         let rank = |exchange: &Exchange| {
             (

@@ -18,7 +18,7 @@ impl Coverage {
     pub(super) fn of(view: &View<'_>, opposite: Option<&View<'_>>) -> Self {
         let own = last_change_of_settings(view).max(shown_since(view));
         let earlier = opposite.map_or(0, |other| begun_by(other, last_change_of_settings(other)));
-        let last_earlier = view.trace().requests()[..earlier.min(begun_by(view, view.position))].last();
+        let last_earlier = view.trace().requests().range(..earlier.min(begun_by(view, view.position))).last();
         Self(own.max(last_earlier.map_or(0, |op| op.start_at)))
     }
 

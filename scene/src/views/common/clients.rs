@@ -7,11 +7,12 @@ use crate::draw::canvas::Canvas;
 use crate::draw::mark::Ink;
 use crate::draw::mark::Lettering;
 use crate::draw::parts::wrapped;
-use crate::facts::answer::{self, Failure, Flaw, Reply};
+use crate::facts::answer::{self, Flaw, Reply};
 use crate::facts::small::LONGEST_NAME;
 use crate::narration::{label, prose, shorten, text};
 use crate::{Selection, View};
 use ringside_core::{Span, Value};
+use ringside_sim::Failure;
 use ringside_sim::Op;
 use ringside_sim::trace::OpKind;
 
@@ -144,7 +145,7 @@ pub(crate) fn client(view: &View<'_>, op: &Op, canvas: &Canvas) -> Client {
         walls: Vec::new(),
         forms,
         is_answered: answer.is_some()
-            && !matches!(Failure::of(view.trace(), op), Some(Failure::Unanswered | Failure::NodeDown)),
+            && !matches!(op.failure(), Some(Failure::Unanswered(_) | Failure::NodeDown)),
         is_alarm: answer.is_some_and(|answer| answer.ink() == Ink::Alarm),
         is_aside: false,
     }
@@ -182,7 +183,7 @@ pub(crate) fn with_any_answer(view: &View<'_>, op: &Op, canvas: &Canvas) -> Clie
 
 /// The card of `op` while it is pending, and with the widest answer that it could get: a failure, or a value that another put wrote.
 fn largest_form(view: &View<'_>, op: &Op, Verbosity { letters, shape }: Verbosity) -> Form {
-    let puts = view.trace().ops.iter().filter(|other| other.key == op.key && other.request != op.request);
+    let puts = view.trace().ops().iter().filter(|other| other.key == op.key && other.request != op.request);
     let values = puts
         .filter(|put| !put.is_of_workload())
         .filter_map(|put| if let OpKind::Put(value) = &put.kind { Some(value) } else { None });

@@ -1,7 +1,7 @@
 //! The verdict of the ring's panel: the progress of the current request, then its outcome and the cause.
 
 use crate::View;
-use crate::facts::answer::{Failure, Flaw, reflects};
+use crate::facts::answer::{Flaw, reflects};
 use crate::facts::cause::Freshness;
 use crate::facts::harm::Harm;
 use crate::facts::mending::Mending;
@@ -87,7 +87,7 @@ fn cause_if_any(view: &View<'_>) -> Option<String> {
     let op = view.op().filter(|_| !view.selection.quiz)?;
     let part = Part::of(view)?;
     match flaw(view, op) {
-        Some(Flaw::Failed | Flaw::TimedOut) => Some(Failure::of(view.trace(), op)?.clause(view, op, false)),
+        Some(Flaw::Failed | Flaw::TimedOut) => Some(wording::failure_clause(op.failure()?, view, op, false)),
         Some(Flaw::Stale) => wording::stale_cause(view, part.put?, staleness(view, &part)?),
         Some(Flaw::MissedTombstone) => Some("its answer is the expected one".to_owned()),
         Some(Flaw::Older) => Some("it missed a write that the last get saw".to_owned()),

@@ -6,6 +6,7 @@ use crate::narration::text;
 use ringside_core::order::by_number;
 use ringside_core::{NodeId, Pulse, Time};
 use ringside_sim::MessageId;
+use ringside_sim::Slice;
 use ringside_sim::trace::MessageRecord;
 
 /// A heartbeat of a member.
@@ -118,7 +119,7 @@ impl Rumour {
 }
 
 /// The messages sent up to the view's position.
-fn sent<'a>(view: &View<'a>) -> &'a [MessageRecord] {
+fn sent<'a>(view: &View<'a>) -> Slice<'a, MessageRecord> {
     sent_by(view.trace(), view.position)
 }
 
@@ -159,7 +160,7 @@ mod tests {
             assert!(beside.iter().all(|(_, words)| words.starts_with("received after ")), "{beside:?}");
             // The nodes' own notes agree: each receiver learnt of C in that event.
             for one in &heard {
-                let event = &view.trace().events[usize::try_from(one.position).unwrap() - 1];
+                let event = &view.trace().events()[usize::try_from(one.position).unwrap() - 1];
                 let of_c =
                     |note: &Note| matches!(note, Note::Learned { advanced, .. } if advanced.contains(&of));
                 assert!(event.notes.iter().any(of_c), "{event:?}");

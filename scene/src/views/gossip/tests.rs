@@ -159,7 +159,7 @@ fn a_swap_raises_what_its_nodes_learn_and_its_tables_fit_every_room() {
         let trace = run.recording.trace();
         for side in [0, 1] {
             let learnt = Note::Learned { advanced: swap.raised(side).collect(), members: Vec::new() };
-            assert!(trace.events[swap.merged_at[side] as usize - 1].notes.contains(&learnt), "{swap:?}");
+            assert!(trace.events()[swap.merged_at[side] as usize - 1].notes.contains(&learnt), "{swap:?}");
         }
         for room in ROOMS {
             let marks = presented(&run, trace.time_of(swap.merged_at[1]), room, Presentation::default());

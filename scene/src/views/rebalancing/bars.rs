@@ -222,7 +222,7 @@ impl Rows<'_> {
 }
 
 fn all_keys(view: &View<'_>) -> usize {
-    let mut keys: Vec<&Key> = view.trace().ops.iter().map(|op| &op.key).collect();
+    let mut keys: Vec<&Key> = view.trace().ops().iter().map(|op| &op.key).collect();
     keys.sort_unstable();
     keys.dedup();
     keys.len()

@@ -102,7 +102,7 @@ fn changes_members(view: &View<'_>) -> bool {
 }
 
 fn has_keys(view: &View<'_>) -> bool {
-    !view.trace().ops.is_empty() || places::placed(view).next().is_some()
+    !view.trace().ops().is_empty() || places::placed(view).next().is_some()
 }
 
 /// Whether the bars show each node's share of the ring instead of its number of keys. They do unless there are keys to count,

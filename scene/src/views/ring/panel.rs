@@ -66,7 +66,7 @@ fn has_work(scene: &Scene<'_>) -> bool {
         return Work::of(scene).is_some();
     }
     // The steps are known before they are simulated, and the beats only afterwards.
-    let has_data = !scene.view.trace().ops.is_empty();
+    let has_data = !scene.view.trace().ops().is_empty();
     let moves_keys = |act: &Act| {
         matches!(act, Act::Join(_) | Act::Leave(_) | Act::Remove(_) | Act::Replace { .. })
             || matches!(act, Act::Set(change) if change.n.is_some())

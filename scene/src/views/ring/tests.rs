@@ -60,7 +60,7 @@ fn a_client_and_its_tally_stay_in_their_places_until_the_answer() {
 fn a_write_and_a_reply_carry_their_value_all_the_way() {
     for (name, run) in lessons() {
         let story = Story::of(&run.recording);
-        let messages = run.recording.trace().messages.iter().filter(|message| {
+        let messages = run.recording.trace().messages().iter().filter(|message| {
             matches!(message.envelope.message.kind(), Kind::Write | Kind::ReadReply)
                 && message.fate.is_some_and(|fate| fate.lost.is_none())
         });

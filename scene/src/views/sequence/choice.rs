@@ -130,7 +130,7 @@ fn sources<'a>(view: &View<'a>, episodes: &[Episode<'a>], get: usize) -> Vec<usi
 
 /// Whether the last action up to the start of an episode was a manual one, rather than a step of the scenario.
 fn is_manual(view: &View<'_>, episode: &Episode<'_>) -> bool {
-    let acts = &view.trace().acts;
+    let acts = &view.trace().act_positions();
     let latest = acts[..acts.partition_point(|act| *act <= episode.start)].last();
     latest.is_some_and(|act| facts::is_manual(view.recording, *act))
 }

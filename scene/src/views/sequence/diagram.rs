@@ -117,8 +117,8 @@ impl Window {
     /// The range of trace positions that a diagram may show.
     pub(super) fn limits(self, trace: &Trace) -> Range<u64> {
         let Self::Between(from, to) = self else { return 0..u64::MAX };
-        let first = trace.events.partition_point(|event| event.at < from) as u64 + 1;
-        first..trace.events.partition_point(|event| event.at <= to) as u64 + 1
+        let first = trace.events().partition_point(|event| event.at < from) as u64 + 1;
+        first..trace.events().partition_point(|event| event.at <= to) as u64 + 1
     }
 }
 
@@ -130,7 +130,7 @@ impl<'a> Diagram<'a> {
             let value = if let OpKind::Put(value) = &op.kind { value.as_str() } else { "" };
             [value, op.key.as_str()].iter().any(|words| words.len() > SHORT.nodes)
         };
-        if !view.trace().ops.iter().rev().take(SEARCHED).any(is_long) {
+        if !view.trace().ops().iter().rev().take(SEARCHED).any(is_long) {
             return short;
         }
         let mut longer =
@@ -390,7 +390,7 @@ impl<'a> Source<'_, 'a> {
         let earlier = before(shown().next().map_or(self.limits.start, |first| first.start));
         let later = ops.len() - shown().next_back().map_or(earlier, |last| before(last.start + 1));
         let is_shown = |op: &&Op| shown().any(|episode| episode.topic == Topic::Request(op.request));
-        let between = ops[earlier..ops.len() - later].iter().filter(|op| !is_shown(op));
+        let between = ops.range(earlier..ops.len() - later).iter().filter(|op| !is_shown(op));
         let of_workloads = between.clone().filter(|op| op.is_of_workload()).count();
         let hidden = |kind: &dyn Fn(&Episode<'_>) -> bool| {
             self.episodes.iter().filter(|episode| kind(episode)).count()
@@ -400,8 +400,8 @@ impl<'a> Source<'_, 'a> {
         let between: Vec<&Op> = between.filter(|op| !op.is_of_workload()).collect();
         let until = shown().next_back().map_or(0, |last| last.start).min(view.position);
         let requests = [
-            omitted_requests(view, until, ops[..earlier].iter(), "earlier"),
-            omitted_requests(view, until, ops[ops.len() - later..].iter(), "later"),
+            omitted_requests(view, until, ops.range(..earlier).iter(), "earlier"),
+            omitted_requests(view, until, ops.range(ops.len() - later..).iter(), "later"),
             omitted_requests(view, until, between.into_iter(), "intervening"),
         ];
         let counts = [

@@ -123,9 +123,10 @@ impl Topic {
             Self::Request(request) => trace.op(request).map(|op| op.sent.clone()).unwrap_or_default(),
             Self::Exchange(root) => Exchange::of(trace, root, u64::MAX).messages,
             Self::Rebalance(begun) => {
-                let first = trace.messages.partition_point(|message| message.sent_at < begun);
-                let later =
-                    (first..trace.messages.len()).take(SEARCHED_FOR_TRANSFERS).map(|at| MessageId(at as u32));
+                let first = trace.messages().partition_point(|message| message.sent_at < begun);
+                let later = (first..trace.messages().len())
+                    .take(SEARCHED_FOR_TRANSFERS)
+                    .map(|at| MessageId(at as u32));
                 let mut transfers: Vec<_> =
                     later.filter(|id| Subject::Rebalance(begun).follows(trace, *id)).collect();
                 let last = transfers.last().map_or(begun, |id| trace.message(*id).sent_at);
@@ -153,7 +154,7 @@ fn delivered(trace: &Trace, position: u64) -> Option<MessageId> {
 
 /// The message that the view's current event delivered, or else the latest message sent so far.
 pub(super) fn last_message(view: &View<'_>) -> Option<MessageId> {
-    let sent = view.trace().messages.partition_point(|message| message.sent_at <= view.position) as u32;
+    let sent = view.trace().messages().partition_point(|message| message.sent_at <= view.position) as u32;
     delivered(view.trace(), view.position).or(sent.checked_sub(1).map(MessageId))
 }
 
@@ -167,15 +168,20 @@ pub(super) fn around<T>(items: &[T], index: usize, most: usize) -> &[T] {
 pub(super) fn near<'a>(view: &View<'a>, beats: &[Beat], position: u64, wanted: &[Topic]) -> Vec<Episode<'a>> {
     let trace = view.trace();
     let mut topics: Vec<Topic> = wanted.to_vec();
-    let acts = around(&trace.acts, trace.acts.partition_point(|act| *act <= position), SEARCHED);
+    let acts = around(
+        &trace.act_positions(),
+        trace.act_positions().partition_point(|act| *act <= position),
+        SEARCHED,
+    );
     for act in acts {
         if let Some(What::Act { request, .. }) = trace.event(*act).map(|event| &event.what) {
             topics.extend(request.map(Topic::Request));
         }
     }
     if view.op().is_some_and(Op::is_of_workload) {
+        let begun = trace.requests().partition_point(|op| op.start_at <= position);
         let ops =
-            around(trace.requests(), trace.requests().partition_point(|op| op.start_at <= position), NEAR);
+            trace.requests().range(begun.saturating_sub(NEAR)..(begun + NEAR).min(trace.requests().len()));
         topics.extend(ops.iter().map(|op| Topic::Request(op.request)));
     }
     let beats = around(beats, beats.partition_point(|beat| beat.position <= position), SEARCHED);
@@ -201,11 +207,12 @@ pub(super) fn of_story<'a>(view: &View<'a>, beats: &[Beat]) -> Vec<Episode<'a>> 
     let mut topics: Vec<Topic> = trace.requests().iter().map(|op| Topic::Request(op.request)).collect();
     for beat in beats {
         topics.extend(arrows::loss(view, beat.position).map(|_| Topic::Loss(beat.position)));
-        let is_told = matches!(beat.subject, Subject::Rebalance(_)) || trace.acts.contains(&beat.position);
+        let is_told =
+            matches!(beat.subject, Subject::Rebalance(_)) || trace.act_positions().contains(&beat.position);
         topics.extend(Topic::of(beat.subject).filter(|_| is_told));
     }
     let changes_a_key = |note: &Note| matches!(note, Note::HintMerged { key, changed: true, .. } | Note::Synchronised { key, changed: true, .. } if keys.contains(&key));
-    for event in trace.events.iter().filter(|event| event.notes.iter().any(changes_a_key)) {
+    for event in trace.events().iter().filter(|event| event.notes.iter().any(changes_a_key)) {
         topics.extend(if let What::Delivered(id) = event.what {
             Some(Topic::of_message(trace, id))
         } else {
@@ -254,7 +261,7 @@ fn lost_beside(trace: &Trace, topic: Topic) -> impl Iterator<Item = Topic> {
 fn handoffs<'v>(view: &'v View<'_>, position: u64) -> impl Iterator<Item = MessageId> + 'v {
     let trace = view.trace();
     let key = view.key();
-    let messages = &trace.messages;
+    let messages = trace.messages();
     let middle = messages.partition_point(|message| message.sent_at <= position);
     let near = middle.saturating_sub(SEARCHED)..(middle + SEARCHED).min(messages.len());
     near.map(|at| MessageId(at as u32))

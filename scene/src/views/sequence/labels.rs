@@ -66,8 +66,7 @@ impl Style {
             return Size::new(width, self.size * LINE * lines.len() as f64);
         }
         if !arrow.label.has_chips() {
-            let fails =
-                matches!(arrow.role, Role::Answer(op) if op.end.iter().any(|end| end.error.is_some()));
+            let fails = matches!(arrow.role, Role::Answer(op) if op.failure().is_some());
             let cross = if fails { self.size * 1.4 } else { 0.0 };
             return Size::new(self.lettering(arrow).width(&arrow.label.words) + cross, self.size * LINE);
         }

@@ -259,7 +259,10 @@ fn playback_only_adds_labels_and_moves_none() {
         let mut labels = marks(&run, position, FENCE);
         labels.retain(|mark| extent(mark).is_some());
         assert!(before.iter().all(|label| labels.contains(label)), "at {position}");
-        assert_eq!(texts(&labels).contains(&"get avatar"), run.recording.trace().ops[2].start_at <= position);
+        assert_eq!(
+            texts(&labels).contains(&"get avatar"),
+            run.recording.trace().ops()[2].start_at <= position
+        );
         before = labels;
     }
 }
@@ -277,7 +280,7 @@ fn a_stale_answer_is_red_except_during_a_question() {
     assert!(asked.iter().all(|mark| mark.stroke.is_none_or(|stroke| stroke.ink != Ink::Alarm)));
     let areas =
         look(&run, run.recording.position_at(ms(100)), |scene| StageView::SEQUENCE.still(scene, FENCE).areas);
-    let get = Thing::Request(run.recording.trace().ops[1].request);
+    let get = Thing::Request(run.recording.trace().ops()[1].request);
     assert!(areas.iter().all(|area| area.thing != get), "what is to come stays hidden");
 }
 
@@ -302,7 +305,7 @@ fn hints_and_partitions_are_named_and_gossip_is_left_out() {
     assert_shows(&marks, &[&format!("hint for {cut_off}"), "hinted handoff", "get cart"]);
     let band = texts(&marks).into_iter().find(|text| text.starts_with("partitioned")).unwrap();
     assert_eq!(find(&marks, band)[0].0.y, find(&marks, cut_off)[0].0.y);
-    assert!(run.recording.trace().messages.len() > 100 && !texts(&marks).contains(&"gossip"));
+    assert!(run.recording.trace().messages().len() > 100 && !texts(&marks).contains(&"gossip"));
 }
 
 #[test]
@@ -310,7 +313,7 @@ fn a_selected_request_or_gossip_message_is_brought_into_view() {
     let mut run = run("who-says-it-is-down");
     let (trace, first) = (run.recording.trace(), "Not shown: ");
     let gossip =
-        trace.messages.iter().rposition(|sent| sent.envelope.message.kind() == ringside_core::Kind::Gossip);
+        trace.messages().iter().rposition(|sent| sent.envelope.message.kind() == ringside_core::Kind::Gossip);
     let note = |run: &Run| {
         texts(&marks(run, run.end(), PHONE))
             .into_iter()
@@ -318,7 +321,7 @@ fn a_selected_request_or_gossip_message_is_brought_into_view() {
             .map(str::to_owned)
     };
     assert!(note(&run).unwrap().contains("earlier"));
-    run.selection.request = Some(trace.ops[0].request);
+    run.selection.request = Some(trace.ops()[0].request);
     assert!(!note(&run).unwrap().contains("earlier"));
     run.selection =
         Selection { message: gossip.map(|at| ringside_sim::MessageId(at as u32)), ..Selection::default() };
@@ -331,11 +334,11 @@ fn a_large_cluster_under_load_shows_the_latest_requests_and_their_nodes() {
         "cluster = { nodes = 40, gossip = 'off' }\n[[step]]\nat = '0ms'\nworkload = { rate = 500, for = '1s' }",
     );
     let marks = marks(&run, run.end(), FENCE);
-    let (texts, last) = (texts(&marks), run.recording.trace().ops.last().unwrap());
+    let (texts, last) = (texts(&marks), run.recording.trace().ops().last().unwrap());
     assert_shows(&marks, &["workload", run.recording.setup().name(last.via)]);
     let requests = texts.iter().filter(|text| text.starts_with("get ") || text.starts_with("put ")).count();
     let lanes = run.recording.setup().names.iter().filter(|name| texts.contains(&name.as_str())).count();
-    let earlier = run.recording.trace().ops.len() - requests;
+    let earlier = run.recording.trace().ops().len() - requests;
     assert_shows(&marks, &[&format!("Not shown: {earlier} earlier requests, {} nodes", 40 - lanes)]);
 }
 
@@ -344,7 +347,7 @@ fn a_click_on_an_arrow_of_a_client_finds_its_moment() {
     let run = run(REPAIR);
     look(&run, run.end(), |scene| {
         let areas = StageView::SEQUENCE.still(scene, FENCE).areas;
-        for op in &run.recording.trace().ops {
+        for op in run.recording.trace().ops() {
             let asked = areas.iter().find(|area| area.thing == Thing::Request(op.request)).unwrap();
             assert_eq!(scene.time_in_sequence(FENCE, asked.from.x), op.start);
         }

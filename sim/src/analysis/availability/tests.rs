@@ -76,7 +76,7 @@ fn simulate(mut file: String, levels: &[Level]) -> Vec<[Share; 2]> {
     }
     let mut recording = Recording::new(Scenario::parse(&file).unwrap());
     recording.run_to_end();
-    let ops = recording.trace().ops.iter();
+    let ops = recording.trace().ops().iter();
     let ok: BTreeSet<&String> = ops
         .filter(|op| op.end.as_ref().is_some_and(|end| end.outcome == OpOutcome::Ok))
         .map(|op| &op.id)

@@ -180,7 +180,7 @@ fn repeats_and_seeks(recording: &Recording) -> Option<Break> {
 
 fn hits(recording: &Recording) -> BTreeMap<&'static str, u64> {
     let mut hits = BTreeMap::new();
-    for event in &recording.trace().events {
+    for event in recording.trace().events() {
         let name = match &event.what {
             What::Act { act, .. } => act.name(),
             What::Lost(_, loss) => lost(*loss),

@@ -39,7 +39,7 @@ pub(super) fn contradiction(recording: &Recording, judgements: &[Judgement]) -> 
             let op = recording.trace().op_named(checked.ops.first()?)?;
             // A recorded loss is checked at the moment of the loss, since a write that supersedes the lost one later is not a
             // copy of it.
-            let is_found = match snapshot.lost_writes.latest().find(|lost| lost.request == op.request) {
+            let is_found = match snapshot.lost_writes.all().iter().rfind(|lost| lost.request == op.request) {
                 Some(lost) => is_stored(recording, &recording.snapshot(lost.position), op, true),
                 None => is_healed(recording, snapshot) && is_read(op),
             };
@@ -59,7 +59,7 @@ fn lost_to_a_fault(recording: &Recording) -> Option<(&Op, u64)> {
         let mut missing =
             required(recording, fault).into_iter().filter(|op| !is_stored(recording, &after, op, false));
         missing.find_map(|op| {
-            let writes = trace.ops.iter().filter(|later| later.key == op.key).filter_map(|later| later.dot);
+            let writes = trace.ops().iter().filter(|later| later.key == op.key).filter_map(|later| later.dot);
             let next = writes
                 .filter_map(|(_, at)| at.checked_sub(1))
                 .filter(|at| *at >= fault)
@@ -77,8 +77,8 @@ fn required(recording: &Recording, position: u64) -> Vec<&Op> {
     let trace = recording.trace();
     let is_acknowledged =
         |op: &&Op| op.write.is_some() && op.end_by(position).is_some_and(|end| end.outcome == OpOutcome::Ok);
-    let acknowledged = || trace.ops.iter().filter(is_acknowledged);
-    let notes = (1..=position).zip(&trace.events).flat_map(|(_, event)| &event.notes);
+    let acknowledged = || trace.ops().iter().filter(is_acknowledged);
+    let notes = (1..=position).zip(trace.events()).flat_map(|(_, event)| &event.notes);
     let collected = notes
         .filter_map(|note| if let Note::Collected { versions, .. } = note { Some(versions) } else { None });
     let collected = collected.flat_map(Siblings::versions).filter_map(|version| trace.op(version.request));

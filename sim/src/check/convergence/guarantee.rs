@@ -94,7 +94,7 @@ impl LastingFaults {
         };
         let happened = usize::try_from(evidence.position).unwrap_or(usize::MAX);
         let mut latest_epoch = 0;
-        for event in evidence.trace.events.iter().take(happened) {
+        for event in evidence.trace.events().iter().take(happened) {
             for note in &event.notes {
                 if let Note::Switched { epoch, .. } = note
                     && *epoch > latest_epoch
@@ -114,7 +114,7 @@ impl LastingFaults {
             }
         }
         let is_injected = |loss| matches!(loss, Loss::Dropped | Loss::Corrupted);
-        let fates = evidence.trace.lost.iter().filter_map(|id| evidence.trace.message(*id).fate);
+        let fates = evidence.trace.lost().iter().filter_map(|id| evidence.trace.message(*id).fate);
         let dropped =
             fates.filter(|fate| fate.position <= evidence.position && fate.lost.is_some_and(is_injected));
         faults.dropped = dropped.map(|fate| fate.at).max().unwrap_or(Time::ZERO);

@@ -3,6 +3,7 @@
 use super::*;
 use crate::check::Judgement;
 use crate::check::story::Story;
+use crate::history::trace::Slice;
 use crate::model::claim::{Claim, Verdict};
 use crate::support::rng::{Purpose, Rng};
 
@@ -41,7 +42,7 @@ fn random(dice: &mut Rng) -> Story {
 }
 
 /// Whether `get` misses `write`: it returned neither the write nor one that had seen it.
-fn misses(ops: &[Op], get: &Op, write: &Op) -> bool {
+fn misses(ops: Slice<'_, Op>, get: &Op, write: &Op) -> bool {
     let versions = get.end.as_ref().and_then(|end| end.returned.as_ref()).map_or(&[][..], Siblings::versions);
     let dot = write.dot.unwrap().0;
     !versions.iter().any(|version| {
@@ -55,7 +56,7 @@ fn ended_before(op: &Op, later: &Op) -> bool {
 }
 
 /// Whether each of the three properties about gets is violated, by its literal definition.
-fn broken(ops: &[Op]) -> [bool; 3] {
+fn broken(ops: Slice<'_, Op>) -> [bool; 3] {
     let (puts, gets): (Vec<&Op>, Vec<&Op>) = ops.iter().partition(|op| op.kind.is_write());
     let misses_one = |own: bool| {
         gets.iter().any(|get| {

@@ -142,7 +142,7 @@ fn outsiders(evidence: Evidence<'_>, first: u64) -> bool {
 
 /// The messages that have been delivered, each with the position of its delivery.
 fn arrived(evidence: Evidence<'_>) -> impl Iterator<Item = (&MessageRecord, u64)> {
-    evidence.trace.messages.iter().filter_map(move |message| {
+    evidence.trace.messages().iter().filter_map(move |message| {
         let fate = message.fate.filter(|fate| fate.lost.is_none() && fate.position <= evidence.position)?;
         Some((message, fate.position))
     })

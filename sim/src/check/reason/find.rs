@@ -38,7 +38,7 @@ pub(in crate::check) fn superseded_sibling(history: &History<'_>, get: Get<'_>) 
     let repeated = get
         .versions()
         .iter()
-        .find(|version| history.trace.again.contains_key(&(version.request, version.dot)));
+        .find(|version| history.trace.repeated_writes().contains_key(&(version.request, version.dot)));
     let repeated =
         repeated.map(|version| Reason::Repeated { node: version.dot.actor.node, write: version.request });
     repeated.or_else(|| rule(history, &get.op.key, get.end.position))

@@ -55,7 +55,7 @@ fn holds_reasons_to_facts(name: &str, recording: &Recording) -> Vec<&'static str
             reason.clause(&history).unwrap_or_else(|| panic!("{name}, {claim}: {reason:?}. {why}"));
         let facts = Facts { recording, shown };
         assert!(facts.hold(&reason), "{name}, {claim}: {reason_given}. {why}");
-        let named = |id: &String| recording.trace().ops.iter().find(|op| op.id == *id).unwrap();
+        let named = |id: &String| recording.trace().ops().iter().find(|op| op.id == *id).unwrap();
         let ops: Vec<&Op> = ops.iter().map(named).collect();
         let (kind, has_mattered) = facts.has_mattered(&reason, &ops).unwrap_or(("common", true));
         assert!(has_mattered, "{name}, {claim}, made no difference: {reason_given}. {why}");
@@ -227,7 +227,7 @@ impl Facts<'_> {
     }
 
     fn act(&self, position: u64) -> &Act {
-        let event = &self.recording.trace().events[usize::try_from(position).unwrap() - 1];
+        let event = self.recording.trace().event(position).unwrap();
         let What::Act { act, .. } = &event.what else { panic!("no act leads to {position}") };
         assert!(position <= self.shown);
         act

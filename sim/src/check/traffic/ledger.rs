@@ -68,7 +68,7 @@ impl Ledger {
 
     fn read(&mut self, recording: &Recording, position: u64) {
         let trace = recording.trace();
-        for op in trace.ops[self.begun..].iter().take_while(|op| op.start_at <= position) {
+        for op in trace.ops().range(self.begun..).iter().take_while(|op| op.start_at <= position) {
             self.begun += 1;
             self.pending.push(op.request);
             self.has_deletes |= op.kind == OpKind::Delete;

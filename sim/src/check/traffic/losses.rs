@@ -59,7 +59,7 @@ struct Gone {
 impl Watch {
     fn new(trace: &Trace) -> Self {
         let mut watch = Self::default();
-        for write in trace.ops.iter().take_while(|op| op.is_preloaded()) {
+        for write in trace.preloaded() {
             watch.latest.entry(write.key.clone()).or_default().push(write.request);
         }
         watch

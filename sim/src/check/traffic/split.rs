@@ -100,8 +100,8 @@ struct Entered {
 impl Watch {
     fn advance(&mut self, recording: &Recording, position: u64) {
         let trace = recording.trace();
-        if self.acts != trace.acts.len() {
-            self.acts = trace.acts.len();
+        if self.acts != trace.act_positions().len() {
+            self.acts = trace.act_positions().len();
             self.cuts = Cuts::of(recording.faults());
             for split in &mut self.open {
                 split.until = self.cuts.around(split.nodes, split.since).map_or(split.until, |cut| cut.end);

@@ -84,7 +84,7 @@ struct Watch {
 impl Watch {
     fn new(trace: &Trace) -> Self {
         let mut watch = Self { position: 0, due: 0, newest: BTreeMap::new(), suspects: BTreeSet::new() };
-        for write in trace.ops.iter().take_while(|op| op.is_preloaded()) {
+        for write in trace.preloaded() {
             watch.newest.entry(write.key.clone()).or_default().push(write.request);
             watch.suspects.insert(write.key.clone());
         }

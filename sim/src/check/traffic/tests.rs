@@ -43,7 +43,7 @@ fn agrees_with_the_checkers(seeds: Range<u64>) -> [usize; 4] {
             let is_pending = |op: &Op| op.is_of_workload() && op.end.is_none();
             assert_eq!(
                 run.is_under_load(run.len()),
-                snapshot.loads > 0 || run.trace().ops.iter().any(is_pending)
+                snapshot.loads > 0 || run.trace().ops().iter().any(is_pending)
             );
             counts.push((run.len(), run.traffic(run.len()), losses));
         }

@@ -129,8 +129,8 @@ impl Usage {
     }
 
     fn advance(&mut self, trace: &Trace, ledger: &Ledger, position: u64) {
-        let begun = |position| trace.ops.partition_point(|op| op.start_at <= position);
-        for op in &trace.ops[begun(self.position)..begun(position)] {
+        let begun = |position| trace.ops().partition_point(|op| op.start_at <= position);
+        for op in trace.ops().range(begun(self.position)..begun(position)) {
             if let Some(bucket) = self.bucket_of(op) {
                 bucket.begun += 1;
                 bucket.keys.entry(op.key.clone()).or_default().begun += 1;

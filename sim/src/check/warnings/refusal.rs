@@ -54,7 +54,7 @@ pub fn reason(recording: &Recording, position: u64, why: Unwilling) -> &'static 
 }
 
 fn with_positions(setup: &Setup, trace: &Trace) -> impl Iterator<Item = (u64, Refusal)> {
-    (1..).zip(&trace.events).flat_map(move |(position, event)| {
+    (1..).zip(trace.events()).flat_map(move |(position, event)| {
         event.notes.iter().filter_map(move |note| {
             let Note::Refused { why } = *note else { return None };
             Some((position, Refusal { at: event.at, act: asked(setup, trace, &event.what), why }))

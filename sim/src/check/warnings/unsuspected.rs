@@ -16,7 +16,7 @@ const EXAMINED: usize = 16;
 pub fn unsuspected(recording: &Recording, get: &Op) -> Option<Vec<NodeId>> {
     let end = get.end.as_ref().filter(|_| !get.kind.is_write())?;
     let (coordinator, began) = get.coordinator?;
-    let timeout = recording.trace().events.get(usize::try_from(end.position.checked_sub(1)?).ok()?)?;
+    let timeout = recording.trace().events().get(usize::try_from(end.position.checked_sub(1)?).ok()?)?;
     timeout
         .answers
         .iter()
@@ -38,7 +38,7 @@ pub fn unsuspected(recording: &Recording, get: &Op) -> Option<Vec<NodeId>> {
 /// Warns of the first sloppy get that timed out without asking a fallback for a silent replica.
 pub(super) fn warning(recording: &Recording, position: u64) -> Option<String> {
     let has_timed_out = |op: &&Op| {
-        op.end_by(position).is_some_and(|end| end.outcome == OpOutcome::Failed && end.refused().is_none())
+        op.end_by(position).is_some_and(|end| end.outcome == OpOutcome::Failed && !end.is_unavailable())
     };
     recording.trace().requests().iter().filter(has_timed_out).take(EXAMINED).find_map(|get| {
         let silent = words::nodes(recording.setup(), &unsuspected(recording, get)?);

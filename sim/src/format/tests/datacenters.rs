@@ -30,10 +30,11 @@ fn two_datacenters(steps: &str) -> Scenario {
 fn ended(steps: &str) -> Vec<(OpOutcome, u64, String)> {
     let mut recording = Recording::new(two_datacenters(steps));
     recording.run_to_end();
-    let ops = recording.trace().ops.iter();
+    let ops = recording.trace().ops().iter();
     ops.map(|op| {
         let end = op.end.as_ref().expect("it is over");
-        (end.outcome, end.at.since(op.start).as_micros() / 1_000, end.error.clone().unwrap_or_default())
+        let error = op.error_by(end.position, recording.setup());
+        (end.outcome, end.at.since(op.start).as_micros() / 1_000, error.unwrap_or_default())
     })
     .collect()
 }

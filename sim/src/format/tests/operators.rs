@@ -143,5 +143,5 @@ fn under_cassandra_local_one_survives_a_node_that_is_down() {
 fn outcomes(scenario: Scenario) -> Vec<OpOutcome> {
     let mut run = Recording::new(scenario);
     run.run_to_end();
-    run.trace().ops.iter().map(|op| op.end.as_ref().unwrap().outcome).collect()
+    run.trace().ops().iter().map(|op| op.end.as_ref().unwrap().outcome).collect()
 }

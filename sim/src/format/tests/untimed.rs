@@ -55,21 +55,21 @@ fn a_put_has_played_out_when_it_has_timed_out_or_its_hint_is_stored() {
     for nodes in ["nodes = 3", "nodes = 5"] {
         let (run, _) =
             run(nodes, "{ crash = 'k#3' }, { put = { key = 'k', value = 'v' } }, { restart = 'k#3' }");
-        assert!(run.trace().hints[0].position < run.trace().acts[2], "{nodes}");
+        assert!(run.trace().hints()[0].position < run.trace().act_positions()[2], "{nodes}");
     }
 }
 
 #[test]
 fn it_follows_a_repair_a_workload_and_a_membership_change_once_they_have_finished() {
     let (repaired, _) = run(PLAIN, &format!("{{ drop.to = 'C' }}, {PUT}, {{ repair = 'C' }}, {NOTE}"));
-    assert_eq!(repaired.snapshot(repaired.trace().acts[3]).nodes[2].store.len(), 1);
+    assert_eq!(repaired.snapshot(repaired.trace().act_positions()[3]).nodes[2].store.len(), 1);
 
     let (loaded, _) = run("", &format!("{{ workload = {{ rate = 100, for = '100ms' }} }}, {NOTE}"));
-    assert!(loaded.trace().ops.len() > 1);
-    assert!(loaded.trace().ops.iter().all(|op| op.end_by(loaded.trace().acts[1]).is_some()));
+    assert!(loaded.trace().ops().len() > 1);
+    assert!(loaded.trace().ops().iter().all(|op| op.end_by(loaded.trace().act_positions()[1]).is_some()));
 
     let (joined, _) = run("nodes = 3", &format!("{PUT}, {{ join = 'D' }}, {NOTE}"));
-    let then = joined.snapshot(joined.trace().acts[2]);
+    let then = joined.snapshot(joined.trace().act_positions()[2]);
     assert!(then.nodes.iter().all(|node| node.ring.as_ref().unwrap().members().len() == 4));
 }
 

@@ -166,7 +166,7 @@ fn data_is_on_all_replicas_before_the_first_event_whatever_the_network_does() {
     let mut replicas = start.owners(&key);
     replicas.sort_unstable();
     assert_eq!(holders, replicas);
-    assert!(run.trace().requests().is_empty() && run.trace().messages.is_empty());
+    assert!(run.trace().requests().is_empty() && run.trace().messages().is_empty());
 }
 
 #[test]
@@ -196,7 +196,7 @@ fn nodes_exchange_a_tree_of_the_chosen_shape() {
         }
         _ => None,
     };
-    let notes = run.trace().events.iter().flat_map(|event| &event.notes);
+    let notes = run.trace().events().iter().flat_map(|event| &event.notes);
     assert_eq!(notes.filter_map(compared).collect::<Vec<_>>(), [(0, 1), (1, 1), (1, 1), (1, 1)]);
     assert_eq!(run.snapshot(run.len()).nodes[0].store, run.snapshot(run.len()).nodes[1].store);
 }

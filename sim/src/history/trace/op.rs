@@ -1,7 +1,9 @@
 //! Client operations: the request, the client, and the outcome.
 
+use super::Failure;
 use crate::history::causality::{WriteId, Writes};
 use crate::model::references::{Hinted, MessageId, OpOutcome};
+use crate::model::setup::Setup;
 use ringside_core::{Context, Dot, Key, Level, NodeId, RequestId, Siblings, Time, Value};
 use std::sync::Arc;
 
@@ -10,6 +12,8 @@ use std::sync::Arc;
 pub struct Op {
     /// Its number, in the order of invocation from 0.
     pub request: RequestId,
+    /// What made it.
+    pub origin: Origin,
     /// Its name.
     pub id: String,
     /// The client that sent it.
@@ -47,6 +51,19 @@ pub struct Op {
     pub end: Option<OpEnd>,
 }
 
+/// What made an operation.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Origin {
+    /// It is the write of a key of `data` or `filler`. It has ended at position 0, without events, messages or a client.
+    Preloaded,
+    /// A step of the scenario.
+    Scripted,
+    /// One of the recording's [manual actions](crate::Recording::acts).
+    Manual,
+    /// It is one of the many requests of a workload.
+    Workload,
+}
+
 /// The kind of an operation.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum OpKind {
@@ -71,29 +88,41 @@ pub struct OpEnd {
     pub returned: Option<Siblings>,
     /// The nodes whose answers counted, in the order they came.
     pub replies: Vec<NodeId>,
-    /// The error that the client receives if the outcome is not `ok`.
-    pub error: Option<String>,
+    /// The cause, if the outcome is not `ok`.
+    pub failure: Option<Failure>,
 }
 
 impl OpEnd {
-    /// If the request was refused as unavailable before it began, the responses that were available: `0 of 2 acks from west`.
+    /// Whether the request was [refused as unavailable](Failure::is_unavailable).
     #[must_use]
-    pub fn refused(&self) -> Option<&str> {
-        self.error.as_deref()?.strip_prefix("unavailable: ")
+    pub fn is_unavailable(&self) -> bool {
+        self.failure.is_some_and(Failure::is_unavailable)
     }
 }
 
 impl Op {
-    /// Whether it is the write of a key of `data` or `filler`. It has ended at position 0, without events, messages or a client.
+    /// Whether its origin is [`Origin::Preloaded`].
     #[must_use]
     pub const fn is_preloaded(&self) -> bool {
-        self.start_at == 0 && self.client.is_empty()
+        matches!(self.origin, Origin::Preloaded)
     }
 
-    /// Whether it is one of the many requests of a workload.
+    /// Whether its origin is [`Origin::Workload`].
     #[must_use]
-    pub fn is_of_workload(&self) -> bool {
-        crate::model::workload::parse_name(&self.id).is_some()
+    pub const fn is_of_workload(&self) -> bool {
+        matches!(self.origin, Origin::Workload)
+    }
+
+    /// Why it did not succeed; `None` if it did, or has not ended.
+    #[must_use]
+    pub fn failure(&self) -> Option<Failure> {
+        self.end.as_ref()?.failure
+    }
+
+    /// The error that its client had received by a position.
+    #[must_use]
+    pub fn error_by(&self, position: u64, setup: &Setup) -> Option<String> {
+        Some(self.end_by(position)?.failure?.message(self, setup))
     }
 
     /// Whether it had succeeded before a position.

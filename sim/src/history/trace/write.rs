@@ -1,6 +1,9 @@
 //! Appends to a trace as the run proceeds.
 
-use super::{Fate, HintFact, HintRecord, Loss, MessageRecord, Op, OpEnd, OpKind, Trace, Travel};
+use super::{
+    Event, Failure, Fate, HintFact, HintRecord, Loss, MessageRecord, Op, OpEnd, OpKind, Origin,
+    RepeatedWrite, Trace, Travel, What,
+};
 use crate::history::causality::{WriteId, Writes};
 use crate::model::act::Operation;
 use crate::model::references::{Hinted, MessageId};
@@ -12,8 +15,7 @@ use std::sync::Arc;
 impl Trace {
     pub(crate) fn sent(&mut self, envelope: &Envelope, copy_of: Option<MessageId>, at: Time, position: u64) {
         let envelope = envelope.clone();
-        let request = envelope.message.request().and_then(|request| usize::try_from(request.0).ok());
-        if let Some(op) = request.and_then(|request| self.ops.get_mut(request)) {
+        if let Some(op) = envelope.message.request().and_then(|request| self.ops.get_mut(request.0)) {
             let id = u32::try_from(self.messages.len()).expect("messages are numbered by 32 bits");
             op.sent.push(MessageId(id));
         }
@@ -29,24 +31,24 @@ impl Trace {
     }
 
     pub(crate) fn departed(&mut self, id: MessageId, travel: Travel) {
-        self.messages[id.0 as usize].travel = Some(travel);
+        self.message_mut(id).travel = Some(travel);
     }
 
     /// Records that a message is delivered manually: it arrives at once.
     pub(crate) fn delivered_manually(&mut self, id: MessageId, travel: Travel) {
-        let began = self.messages[id.0 as usize].travel.map(|earlier| earlier.from);
+        let began = self.message(id).travel.map(|earlier| earlier.from);
         self.halted(id, travel.from_at);
         self.departed(id, Travel { from: began.unwrap_or(travel.from), ..travel });
     }
 
     /// Records that the transit of a message ended before its arrival.
     pub(crate) fn halted(&mut self, id: MessageId, position: u64) {
-        let record = &mut self.messages[id.0 as usize];
+        let record = self.message_mut(id);
         record.earlier.extend(record.travel.take().map(|travel| (travel, position)));
     }
 
     pub(crate) fn arrived(&mut self, id: MessageId, at: Time, position: u64, lost: Option<Loss>) {
-        self.messages[id.0 as usize].fate = Some(Fate { at, position, lost });
+        self.message_mut(id).fate = Some(Fate { at, position, lost });
         if lost.is_some() {
             self.lost.push(id);
         }
@@ -54,8 +56,8 @@ impl Trace {
 
     pub(crate) fn invoked(
         &mut self,
-        request: RequestId,
         operation: &Operation,
+        origin: Origin,
         ask: &Ask,
         saw: Arc<Writes>,
         at: Time,
@@ -69,7 +71,8 @@ impl Trace {
             Ask::Delete { context } | Ask::DeleteAt { context, .. } => (OpKind::Delete, context.clone()),
         };
         self.ops.push(Op {
-            request,
+            request: RequestId(self.ops.len() as u64),
+            origin,
             id: operation.id.clone(),
             client: operation.client.clone(),
             key: operation.key.clone(),
@@ -92,8 +95,9 @@ impl Trace {
     }
 
     /// Turns the last operation into one that all its replicas had acknowledged before the first event.
-    pub(crate) fn preloaded(&mut self, replicas: Vec<NodeId>) {
+    pub(crate) fn mark_preloaded(&mut self, replicas: Vec<NodeId>) {
         self.acted.clear();
+        self.preloaded += 1;
         let op = self.ops.last_mut().expect("it has been invoked");
         let end = op.end.as_mut().expect("its coordinator's own copy is enough");
         (end.position, end.replies, op.start_at, op.level) = (0, replicas, 0, None);
@@ -103,35 +107,33 @@ impl Trace {
 
     /// Records what the coordinator of a get holds itself when it takes charge.
     pub(crate) fn holds(&mut self, request: RequestId, own: impl FnOnce() -> Siblings) {
-        let op = usize::try_from(request.0).ok().and_then(|at| self.ops.get_mut(at));
-        if let Some(op) = op.filter(|op| !op.kind.is_write()) {
+        if let Some(op) = self.ops.get_mut(request.0).filter(|op| !op.kind.is_write()) {
             op.own.get_or_insert_with(own);
         }
     }
 
     /// Records the identifier of a write. Call this before recording the node's `Note` about that write.
     pub(crate) fn wrote(&mut self, request: RequestId, dot: Dot, write: WriteId) {
-        let op = usize::try_from(request.0).ok().and_then(|at| self.ops.get_mut(at));
-        let op = op.expect("a write is made after it was asked for");
+        let op = self.op_mut(request);
         if op.write.is_none() {
             op.write = Some(write);
         } else {
             self.again.insert((request, dot), write);
+            self.repeated.push(RepeatedWrite { request, dot, write, position: self.events.len() as u64 + 1 });
         }
     }
 
     pub(crate) fn noted(&mut self, node: NodeId, note: &Note, position: u64) {
-        let op = |request: RequestId| usize::try_from(request.0).expect("requests are few");
         match note {
             Note::Coordinates { request, .. } => {
-                self.ops[op(*request)].coordinator.get_or_insert((node, position));
+                self.op_mut(*request).coordinator.get_or_insert((node, position));
             }
             Note::Minted { request, dot, .. } => {
-                self.ops[op(*request)].dot.get_or_insert((*dot, position));
+                self.op_mut(*request).dot.get_or_insert((*dot, position));
             }
             Note::HintStored { request, owner, key, superseded } => {
                 if let Some(request) = request {
-                    self.ops[op(*request)].hinted.push((Hinted { holder: node, owner: *owner }, position));
+                    self.op_mut(*request).hinted.push((Hinted { holder: node, owner: *owner }, position));
                 }
                 let fact = HintFact::Stored { superseding: *superseded };
                 self.hint(position, node, *owner, key, fact);
@@ -189,8 +191,52 @@ impl Trace {
         self.hints.push(HintRecord { position, holder, owner, key: key.clone(), fact });
     }
 
-    pub(crate) fn ended(&mut self, request: RequestId, end: OpEnd) {
-        let op = usize::try_from(request.0).ok().and_then(|at| self.ops.get_mut(at));
-        op.expect("an operation ends after it was invoked").end = Some(end);
+    pub(crate) fn ended(&mut self, request: RequestId, mut end: OpEnd) {
+        let op = self.op_mut(request);
+        // Only probes are sent for a request that has no coordinator.
+        if let Some(Failure::Refused(refusal)) = end.failure
+            && op.coordinator.is_none()
+            && !op.sent.is_empty()
+        {
+            end.failure = Some(Failure::NobodyReplied(refusal));
+        }
+        op.end = Some(end);
+    }
+
+    /// Records the node that has reported the next note of the action that leads to a position.
+    pub(crate) fn reported(&mut self, position: u64, node: NodeId) {
+        self.acted.entry(position).or_default().push(node);
+    }
+
+    /// Appends an event.
+    pub(crate) fn happened(&mut self, event: Event) {
+        if matches!(event.what, What::Act { .. }) {
+            self.acts.push(self.events.len() as u64 + 1);
+        }
+        self.events.push(event);
+    }
+
+    pub(crate) fn op_mut(&mut self, request: RequestId) -> &mut Op {
+        self.ops.get_mut(request.0).expect("the operation has been invoked")
+    }
+
+    fn message_mut(&mut self, id: MessageId) -> &mut MessageRecord {
+        self.messages.get_mut(id.0.into()).expect("the message has been sent")
+    }
+}
+
+/// The lists of a trace, for tests that make up a history.
+#[cfg(test)]
+pub(crate) struct Records<'a> {
+    pub(crate) events: &'a mut crate::support::growing::Growing<Event>,
+    pub(crate) ops: &'a mut crate::support::growing::Growing<Op>,
+    pub(crate) hints: &'a mut crate::support::growing::Growing<HintRecord>,
+    pub(crate) acts: &'a mut Vec<u64>,
+}
+
+#[cfg(test)]
+impl Trace {
+    pub(crate) const fn records(&mut self) -> Records<'_> {
+        Records { events: &mut self.events, ops: &mut self.ops, hints: &mut self.hints, acts: &mut self.acts }
     }
 }

@@ -8,7 +8,7 @@ use crate::history::trace::Op;
 fn outcomes(recording: &Recording) -> Vec<(String, String)> {
     let told =
         |op: &Op| (op.id.clone(), format!("{:?}", op.end.as_ref().map(|end| (end.outcome, &end.returned))));
-    recording.trace().ops.iter().map(told).collect()
+    recording.trace().ops().iter().map(told).collect()
 }
 
 #[track_caller]

@@ -14,7 +14,7 @@ fn from_the_beginning(scenario: &Scenario, acts: Vec<Placed>, position: u64) -> 
 fn same(one: &Recording, other: &Recording) {
     assert_eq!((one.len(), one.digest()), (other.len(), other.digest()));
     assert!(one.trace() == other.trace(), "after {} events, the last of them {:?}", one.len(), {
-        let last = |trace: &Trace| trace.events.last().cloned();
+        let last = |trace: &Trace| trace.events().last().cloned();
         (last(one.trace()), last(other.trace()))
     });
 }
@@ -29,7 +29,7 @@ fn the_beginning_of_a_trace_is_the_trace_of_the_beginning() {
         whole.run_to_end();
         let positions = (0..=whole.len()).step_by(usize::try_from(whole.len() / 5).unwrap().max(7));
         for position in positions {
-            let Some(begun) = whole.trace().until(position) else { continue };
+            let begun = whole.trace().until(position);
             let mut fresh = Recording::open(file.clone(), Vec::new());
             fresh.run_on(position);
             assert!(begun == *fresh.trace(), "{} at {position}", file.scenario().title);
@@ -76,8 +76,7 @@ fn undoing_an_action_beyond_the_end_of_a_scenario_restores_that_end() {
     let mut opened = Recording::open(scenario.clone().into(), vec![late]);
     opened.run_to_end();
     let last = &opened.checkpoints[opened.checkpoints_until(opened.acts()[0].after) - 1].world;
-    let kept = opened.trace().until(last.position()).is_some();
-    assert!(kept && last.now() > Time::ZERO + end, "there is a checkpoint between the end and the act");
+    assert!(last.now() > Time::ZERO + end, "there is a checkpoint between the end and the act");
     let mut undone = opened.undo().unwrap();
     undone.run_to_end();
     same(&undone, &run(scenario));
@@ -91,5 +90,5 @@ fn a_manual_replay_knows_what_was_sent_before_it() {
     let replay = Act::Replay { matcher: Matcher::default(), count: 3 };
     let branch = whole.branch(middle, whole.trace().time_of(middle), replay).unwrap();
     same(&branch, &from_the_beginning(&scenario, branch.acts().to_vec(), middle + 1));
-    assert_eq!(branch.trace().events.last().map(|event| event.sent.len()), Some(3));
+    assert_eq!(branch.trace().events().last().map(|event| event.sent.len()), Some(3));
 }

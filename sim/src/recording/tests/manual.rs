@@ -13,7 +13,8 @@ fn a_manual_replay_sends_what_was_sent_before_it() {
     let replay = Act::Replay { matcher: Matcher { kind: Some(Kind::Write), ..Matcher::default() }, count: 2 };
     let mut again = run.branch(run.len(), run.ended(), replay).unwrap();
     again.run_to_end();
-    let copies: Vec<_> = again.trace().messages.iter().filter(|message| message.copy_of.is_some()).collect();
+    let copies: Vec<_> =
+        again.trace().messages().iter().filter(|message| message.copy_of.is_some()).collect();
     assert_eq!(copies.len(), 2);
     for copy in copies {
         let first = again.trace().message(copy.copy_of.unwrap());
@@ -33,11 +34,11 @@ fn manual_workloads_are_numbered_after_those_of_the_scenario() {
     let mut scenario = Scenario::default();
     scenario.steps = vec![at(1, Act::Workload(load))];
     let first = run(scenario);
-    assert_eq!(first.trace().ops.len(), 10);
+    assert_eq!(first.trace().ops().len(), 10);
     assert!(first.trace().op_named("load1-10").is_some());
     let mut more = first.branch(3, Time::from_micros(2_000), Act::Workload(load)).unwrap();
     more.run_to_end();
-    assert_eq!(more.trace().ops.len(), 20);
+    assert_eq!(more.trace().ops().len(), 20);
     assert!(more.trace().op_named("load2-10").is_some());
     let taken = more.branch(more.len(), more.ended(), put("load2-10", "alice", 0, "milk"));
     assert!(taken.unwrap_err().contains("reserved for workload requests"));
@@ -99,7 +100,7 @@ fn workloads_can_be_stopped_and_others_begin_after_them() {
         Step { when: When::After { op: "load1-50".into(), plus: Span::ZERO }, act: Act::Note, say: None },
     ];
     let run = run(scenario);
-    let ops = &run.trace().ops;
+    let ops = run.trace().ops();
     let names: Vec<&str> = ops.iter().map(|op| op.id.as_str()).collect();
     assert_eq!(
         names,
@@ -129,7 +130,7 @@ fn a_change_of_the_network_is_in_force_from_its_moment_on() {
     let run = run(scenario);
     let sent = |from: u64, to: u64| {
         let within = move |at: Time| (from * 1_000..to * 1_000).contains(&at.as_micros());
-        run.trace().messages.iter().filter(move |message| within(message.sent))
+        run.trace().messages().iter().filter(move |message| within(message.sent))
     };
     assert!(sent(0, 100).all(|message| message.copy_of.is_none()));
     let copies = sent(100, 200).filter(|message| message.copy_of.is_some()).count();

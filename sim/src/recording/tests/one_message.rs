@@ -32,7 +32,7 @@ fn message(run: &Recording, number: u32) -> &MessageRecord {
 }
 
 fn writes(run: &Recording) -> usize {
-    run.trace().messages.iter().take_while(|message| message.sent == Time::ZERO + MILLI).count()
+    run.trace().messages().iter().take_while(|message| message.sent == Time::ZERO + MILLI).count()
 }
 
 /// The position at which a message arrives or is lost.
@@ -88,7 +88,7 @@ fn one_message_is_dropped_held_released_and_doubled() {
 
     let doubled = act_on(&run, here, 0, Deed::Duplicate).unwrap();
     let copies: Vec<_> =
-        doubled.trace().messages.iter().filter(|message| message.copy_of.is_some()).collect();
+        doubled.trace().messages().iter().filter(|message| message.copy_of.is_some()).collect();
     assert_eq!(copies.len(), 1);
     assert_eq!((copies[0].copy_of, &copies[0].envelope), (Some(MessageId(0)), &message(&run, 0).envelope));
 }
@@ -111,9 +111,9 @@ fn a_message_that_is_not_there_is_refused_and_in_a_link_left_alone() {
     let mut read = Recording::open(run.file().clone(), vec![placed]);
     read.run_to_end();
     assert_eq!(
-        read.trace().messages,
+        read.trace().messages().iter().cloned().collect::<Vec<_>>(),
         run.trace()
-            .messages
+            .messages()
             .iter()
             .cloned()
             .map(|mut message| {

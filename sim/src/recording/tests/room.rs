@@ -60,7 +60,7 @@ fn a_wait_of_days_takes_few_events_without_periodic_messages() {
     let run = after_eleven_days("gossip = 'off'");
     assert!(!run.is_cut_short() && run.len() < 5_000, "{} events", run.len());
     assert!(run.ended() > Time::ZERO + Span::from_secs(11 * 86_400));
-    let returned = run.trace().requests()[1].end.as_ref().unwrap().returned.as_ref().unwrap();
+    let returned = run.trace().requests().get(1).unwrap().end.as_ref().unwrap().returned.as_ref().unwrap();
     assert_eq!(returned.values().map(Value::as_str).collect::<Vec<_>>(), ["v"], "the tombstone is gone");
 }
 

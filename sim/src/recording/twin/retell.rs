@@ -36,7 +36,7 @@ pub(crate) struct Recasting {
 
 impl Telling {
     pub(crate) fn of(original: Recording) -> Self {
-        Self { start: 0, actions: original.trace.acts.to_vec(), run: original }
+        Self { start: 0, actions: original.trace.act_positions().to_vec(), run: original }
     }
 
     /// The recording of this run.

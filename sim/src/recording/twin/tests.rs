@@ -15,7 +15,7 @@ fn twin_of(file: &str, versus: &str) -> Option<(Recording, Twin)> {
 #[test]
 fn under_the_same_settings_every_request_ends_as_in_the_original() {
     let ends = |run: &Recording| -> Vec<(Time, Option<OpEnd>)> {
-        run.trace().ops.iter().map(|op| (op.start, op.end.clone())).collect()
+        run.trace().ops().iter().map(|op| (op.start, op.end.clone())).collect()
     };
     let mut compared = 0;
     for (name, file) in builtins() {

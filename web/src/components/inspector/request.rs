@@ -91,7 +91,7 @@ fn facts(view: &View<'_>, op: &Op) -> Html {
     let coordinator = op.coordinator.filter(|(_, since)| *since <= view.position);
     let dot = op.dot.filter(|(_, since)| *since <= view.position);
     let returned = end.and_then(|end| end.returned.as_ref());
-    let error = end.and_then(|end| end.error.clone());
+    let error = op.error_by(view.position, view.setup());
     html! {
         <>
             <h3>{ op.kind.name() }{ " " }<code>{ op.key.as_str() }</code>{ value }{ " " }
@@ -160,7 +160,7 @@ fn answers(view: &View<'_>, op: &Op) -> Html {
         return html! { <p class="quiet">{ "It has no coordinator" }{ over }</p> };
     };
     let write = op.kind.is_write();
-    let refused = op.end_by(view.position).is_some_and(|end| end.refused().is_some());
+    let refused = op.end_by(view.position).is_some_and(|end| end.is_unavailable());
     let row = |(place, slot): (usize, &Slot)| {
         let own = slot.answerer() == progress.coordinator;
         let (answer, at) = match slot.answer {

@@ -119,7 +119,7 @@ fn landmarks(session: &Session) -> Vec<u64> {
             |(_, event)| if let What::Act { request, .. } = event.what { trace.op(request?) } else { None },
         )
         .filter_map(|op| op.end.as_ref().map(|end| end.position));
-    let mut all: Vec<u64> = trace.acts.iter().copied().chain(ends).collect();
+    let mut all: Vec<u64> = trace.act_positions().iter().copied().chain(ends).collect();
     all.sort_unstable();
     all.dedup();
     // More lines than this would merge into a grey bar; the others are in the log.

@@ -10,7 +10,6 @@ use crate::draw::canvas::{Canvas, Pinned};
 use crate::draw::geometry::Rect;
 use crate::draw::label::Label;
 use crate::draw::mark::{Anchor, Ink, Point, Thing};
-use crate::facts::answer::Failure;
 use crate::narration::label;
 use crate::story::detail::Detail;
 use crate::views::common::cards::{self, Client, Form, Line};
@@ -18,6 +17,7 @@ use crate::views::common::clients;
 use crate::views::common::staging::Staging;
 use crate::{Size, View};
 use ringside_core::node::outbox::Refusal;
+use ringside_sim::Failure;
 use ringside_sim::Op;
 
 /// The line width of a client's arrow if the messages of its request are drawn too.
@@ -164,7 +164,7 @@ fn with_refusal(view: &View<'_>, op: &Op, forms: &[Form]) -> Vec<Form> {
 /// The reason why a request fails before any replica is contacted; `None` for any other request.
 fn refusal(view: &View<'_>, op: &Op) -> Option<String> {
     op.end.as_ref()?;
-    match Failure::of(view.trace(), op)? {
+    match op.failure()? {
         Failure::Refused(Refusal::TooFewThere { centre, have, need }) => {
             let datacenter = &view.setup().centres.get(centre as usize)?.name;
             Some(
@@ -179,8 +179,8 @@ fn refusal(view: &View<'_>, op: &Op) -> Option<String> {
         }
         Failure::Refused(_) => Some(view.word("refused")),
         Failure::NodeDown => Some(view.say("{node} is down", &[view.name(op.via)])),
-        Failure::Unanswered
-        | Failure::NobodyReplied
+        Failure::Unanswered(_)
+        | Failure::NobodyReplied(_)
         | Failure::TooFew { .. }
         | Failure::NotRepaired { .. } => None,
     }

@@ -98,7 +98,7 @@ fn no_message_in_flight_is_overlooked() {
         let run = Run { recording, selection: Selection::default() };
         for position in 0..=run.end() {
             run.at(position, |view| {
-                let all = (0..).map(MessageId).zip(&view.trace().messages);
+                let all = (0..).map(MessageId).zip(view.trace().messages());
                 let slow = all.map(|(id, message)| (id, Stand::of(view, message)));
                 let slow: Vec<_> = slow.filter(|(_, stand)| *stand != Stand::Absent).collect();
                 assert_eq!(under_way(view), slow, "{name} at {position}");
@@ -119,7 +119,7 @@ fn a_value_shows_on_its_way_whatever_brings_it() {
         let key = ringside_core::Key::new(if name == "a-node-joins" { "list" } else { "cart" });
         let run = Run { selection: Selection { key: Some(key.clone()), ..Selection::default() }, ..run };
         let brought =
-            run.recording.trace().messages.iter().filter(|record| record.envelope.message.kind() == kind);
+            run.recording.trace().messages().iter().filter(|record| record.envelope.message.kind() == kind);
         let brought = brought.filter(|record| delivery::carried(&record.envelope.message, &key).is_some());
         let shown = brought.filter(|record| {
             let travel = record.travel.expect("it goes on its way");

@@ -29,7 +29,7 @@ impl Cast {
     pub(super) fn of(trace: &Trace) -> Self {
         let Some(first) = trace.requests().first() else { return Self::default() };
         let mut cast = Self { key: first.key.clone(), ..Self::default() };
-        for op in trace.ops.iter().filter(|op| op.key == first.key) {
+        for op in trace.ops().iter().filter(|op| op.key == first.key) {
             if let OpKind::Put(value) = &op.kind
                 && !cast.values.contains(value)
             {

@@ -8,6 +8,7 @@ use super::story::capital;
 use crate::history::trace::Op;
 use crate::model::act::{Act, OperationKind};
 use crate::model::claim::Claim;
+use crate::model::setup::Setup;
 use crate::world::Detail;
 use ringside_core::{NodeId, Span};
 
@@ -81,8 +82,8 @@ fn survived(lab: &Lab, down: &[NodeId], detected: bool) -> [bool; 2] {
     plan.push(Move::new(Wait::Concurrent, request(CLIENTS[1], via, OperationKind::Get)));
     let goal =
         Goal { property: Claim::FreshReads, faults: &[], writers: 1, delays_forwards: false, most_wipes: 0 };
-    let ops = lab.run(&goal, &plan, Detail::Requests, 0).trace.ops;
-    [0, 1].map(|at| ops.get(at).is_some_and(succeeded))
+    let run = lab.run(&goal, &plan, Detail::Requests, 0);
+    [0, 1].map(|at| run.trace.ops().get(at).is_some_and(succeeded))
 }
 
 /// How long a request took; `None` unless it succeeded.
@@ -91,7 +92,7 @@ fn latency(op: &Op) -> Option<Span> {
 }
 
 /// A sentence about a request that fails only after the remedy, or else about the one that the remedy slows down most.
-pub(super) fn of_requests(before: &[Op], after: &[Op]) -> Option<String> {
+pub(super) fn of_requests(before: &[Op], after: &[Op], setup: &Setup) -> Option<String> {
     let pairs = before.iter().zip(after).filter_map(|(before, op)| Some((op, latency(before)?, latency(op))));
     let worse = pairs.filter(|(_, before, after)| after.is_none_or(|after| after > *before));
     let worst = worse.max_by_key(|(_, before, after)| {
@@ -103,7 +104,7 @@ pub(super) fn of_requests(before: &[Op], after: &[Op]) -> Option<String> {
         Some(after) => format!("{request} takes {} instead of {}.", rough(after), rough(before)),
         None => format!(
             "{request} now fails ({}).",
-            op.end.as_ref().and_then(|end| end.error.as_deref()).unwrap_or("no answer")
+            op.error_by(u64::MAX, setup).as_deref().unwrap_or("no answer")
         ),
     })
 }

@@ -5,6 +5,7 @@ use super::draw::{Draw, insert, slow_link};
 use super::plan::{Move, Wait};
 use crate::check::guarantee::Fault;
 use crate::history::trace::Op;
+use crate::history::trace::Slice;
 use crate::model::act::Act;
 use crate::world::Detail;
 use ringside_core::{NodeId, Span};
@@ -12,7 +13,7 @@ use ringside_core::{NodeId, Span};
 impl Draw<'_> {
     /// At random, returns a copy of the plan in which one write is delayed; mostly `None`. `ops` are the requests of a run of the
     /// plan.
-    pub(super) fn delay_a_write(&mut self, plan: &[Move], ops: &[Op]) -> Option<Vec<Move>> {
+    pub(super) fn delay_a_write(&mut self, plan: &[Move], ops: Slice<'_, Op>) -> Option<Vec<Move>> {
         let requests: Vec<usize> = (0..plan.len()).filter(|at| plan[*at].request().is_some()).collect();
         let writes = ops.iter().take_while(|op| op.kind.is_write()).count().min(requests.len() - 1);
         // Delaying a write takes so many steps that no other fault fits, so only plans without faults are varied.
@@ -41,7 +42,7 @@ impl Draw<'_> {
         let delay = Span::from_micros(self.lab.waits.timeout.as_micros() / 5 * 4);
         insert(&mut plan, at, starved.iter().map(|to| slow_link(coordinator, *to, delay)).collect(), true);
         let run = self.lab.run(&self.goal, &plan, Detail::Requests, 0);
-        let hints = run.trace.ops.get(at)?.hinted.iter().map(|(hint, _)| hint);
+        let hints = run.trace.ops().get(at)?.hinted.iter().map(|(hint, _)| hint);
         let hints = hints.filter(|hint| starved.contains(&hint.owner) && hint.holder != coordinator);
         insert(&mut plan, at, hints.map(|hint| slow_link(hint.holder, hint.owner, delay)).collect(), true);
         Some(plan)

@@ -31,9 +31,9 @@ pub(super) fn explain(recording: &Recording, property: Claim) -> Option<String> 
     let cause = || {
         check::cause(property, Evidence { setup, trace, position, snapshot: &recording.snapshot(position) })
     };
-    let has_expired = trace.hints.iter().any(|hint| hint.fact == HintFact::Expired);
+    let has_expired = trace.hints().iter().any(|hint| hint.fact == HintFact::Expired);
     let difference = match store {
-        Store::Cassandra if trace.ops.iter().any(is_stamped_elsewhere) => {
+        Store::Cassandra if trace.ops().iter().any(is_stamped_elsewhere) => {
             "Here a replica stamps a forwarded write when it arrives. In Cassandra the client or the node that was asked stamps it."
         }
         Store::Cassandra if reads_a_quorum(&setup.config) && cause().is_missing_repair() => {

@@ -94,7 +94,7 @@ impl Draw<'_> {
     pub(super) fn vary(&mut self, plan: &[Move], run: &PlanRun) -> Vec<Move> {
         let mut plan = plan.to_vec();
         let requests: Vec<usize> = (0..plan.len()).filter(|at| plan[*at].request().is_some()).collect();
-        let (ops, last) = (&run.trace.ops, requests.len() - 1);
+        let (ops, last) = (run.trace.ops(), requests.len() - 1);
         // Chooses the request to aim at: mostly the last write, to keep it from some replicas. Once some replicas are stale,
         // mostly the last read, to keep it from the others.
         let number = match self.below(4) {

@@ -46,7 +46,7 @@ impl PlanRun {
     /// How near the run came to a violation: 1 plus the number of replicas that lacked the last write when the last request
     /// began. 0 if no client had been told of that write by then, or if the last request failed.
     pub(super) fn nearness(&self) -> usize {
-        let Some((last, earlier)) = self.trace.ops.split_last() else { return 0 };
+        let Some((last, earlier)) = self.trace.ops().split_last() else { return 0 };
         let write = earlier.iter().rfind(|op| op.kind.is_write()).map(|op| op.request);
         let answers = earlier.iter().filter_map(|op| op.end_by(last.start_at)?.returned.as_ref());
         let is_known = answers.flat_map(Siblings::versions).any(|version| Some(version.request) == write);
@@ -55,8 +55,8 @@ impl PlanRun {
 }
 
 /// The values that the last request returned, if it succeeded.
-pub(super) fn last_answer(ops: &[Op]) -> Option<Vec<String>> {
-    ops.last()?.end.as_ref()?.returned.as_ref().map(check::words::values)
+pub(super) fn last_answer(last: Option<&Op>) -> Option<Vec<String>> {
+    last?.end.as_ref()?.returned.as_ref().map(check::words::values)
 }
 
 pub(super) fn succeeded(op: &Op) -> bool {
@@ -101,7 +101,7 @@ impl Lab {
         let requests = plan.iter().filter_map(Move::request).count();
         while events < MOST_EVENTS && !is_over(&world) && world.step(Some(&mut trace)) {
             events += 1;
-            if stale.is_none() && trace.ops.len() == requests {
+            if stale.is_none() && trace.ops().len() == requests {
                 stale = Some(self.stale(&world, &trace));
             }
         }
@@ -115,13 +115,13 @@ impl Lab {
         let wipes = plan.iter().filter(|step| matches!(step.act, Act::Wipe(_))).count();
         let counts = events < MOST_EVENTS
             && wipes <= goal.most_wipes
-            && (goal.loses_messages(&self.setup) || !is_slowed || trace.ops.iter().all(succeeded))
+            && (goal.loses_messages(&self.setup) || !is_slowed || trace.ops().iter().all(succeeded))
             && (goal.faults.contains(&Fault::Partition) || !cut_off);
         PlanRun { world, trace, events, counts, stale: stale.unwrap_or_default() }
     }
 
     fn stale(&self, world: &World, trace: &Trace) -> Vec<NodeId> {
-        let Some(write) = trace.ops.iter().rfind(|op| op.kind.is_write()) else { return Vec::new() };
+        let Some(write) = trace.ops().iter().rfind(|op| op.kind.is_write()) else { return Vec::new() };
         let lacks = |node: &NodeId| match world.disk(*node).keys.get(&write.key) {
             Some(stored) => stored.versions().iter().all(|version| version.request != write.request),
             None => write.kind != OpKind::Delete,

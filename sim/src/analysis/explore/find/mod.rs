@@ -253,7 +253,7 @@ impl Search {
         // damage, so a hit whose last read still returns the same values is preferred.
         let mut counterexample = None;
         for (answer, found) in hits.into_iter().filter_map(|hit| Some((hit.answer, confirmed(hit.plan)?))) {
-            if lab::last_answer(&found.ops) == answer {
+            if lab::last_answer(found.ops.last()) == answer {
                 return Found { runs, counterexample: Some(found) };
             }
             counterexample.get_or_insert(found);

@@ -7,6 +7,7 @@ use super::plan::{Move, Wait};
 use crate::check::guarantee::Fault;
 use crate::check::{self, Cause};
 use crate::history::trace::Op;
+use crate::history::trace::Slice;
 use crate::model::act::{Act, OperationKind};
 use crate::model::claim::Claim;
 use crate::model::setup::Setup;
@@ -87,7 +88,7 @@ pub(super) fn polish(draw: &mut Draw<'_>, plan: Vec<Move>) -> Option<Hit> {
         }
     }
     while shrink(draw, &mut hit) {}
-    hit.answer = last_answer(&draw.lab.run(&draw.goal, &hit.plan, Detail::Requests, 0).trace.ops);
+    hit.answer = last_answer(draw.lab.run(&draw.goal, &hit.plan, Detail::Requests, 0).trace.ops().last());
     (hit.plan.len() <= MOST_STEPS).then_some(hit)
 }
 
@@ -95,9 +96,11 @@ pub(super) fn polish(draw: &mut Draw<'_>, plan: Vec<Move>) -> Option<Hit> {
 /// nodes that answered, and the answers of the others.
 fn without_races(draw: &Draw<'_>, plan: &[Move]) -> Vec<Move> {
     let (trace, mut plan) = (draw.lab.run(&draw.goal, plan, Detail::Data, 0).trace, plan.to_vec());
-    let Some((last, end)) = trace.ops.last().and_then(|op| Some((op, op.end.as_ref()?))) else { return plan };
+    let Some((last, end)) = trace.ops().last().and_then(|op| Some((op, op.end.as_ref()?))) else {
+        return plan;
+    };
     let delay = Span::from_micros(draw.lab.waits.timeout.as_micros() / 5 * 2);
-    for message in trace.messages.iter().filter(|message| message.sent_at <= end.position) {
+    for message in trace.messages().iter().filter(|message| message.sent_at <= end.position) {
         let (from, to, kind) = (message.envelope.from, message.envelope.to, message.envelope.message.kind());
         let races = if end.replies.contains(&to) {
             matches!(kind, Kind::Write | Kind::Hint | Kind::Repair)
@@ -107,7 +110,7 @@ fn without_races(draw: &Draw<'_>, plan: &[Move]) -> Vec<Move> {
         let is_quick =
             message.travel.is_some_and(|way| way.due.since(way.from) <= draw.lab.waits.hop.times(4));
         if races && is_quick && message.fate.is_none_or(|fate| fate.position > last.start_at) {
-            let number = trace.ops.partition_point(|op| op.start_at <= message.sent_at).saturating_sub(1);
+            let number = trace.ops().partition_point(|op| op.start_at <= message.sent_at).saturating_sub(1);
             let at = (0..plan.len()).filter(|at| plan[*at].request().is_some()).nth(number).unwrap_or(0);
             insert(&mut plan, at, vec![slow_link(from, to, delay)], true);
         }
@@ -191,9 +194,9 @@ fn cause(draw: &Draw<'_>, run: &PlanRun) -> Option<Cause> {
 /// Whether the last step is a get that shows the damage, or the property is about something that no get shows.
 fn shows(draw: &Draw<'_>, plan: &[Move], run: &PlanRun) -> bool {
     let reads = plan.last().and_then(Move::request).is_some_and(|request| !request.kind.is_write())
-        && run.trace.ops.last().is_some_and(succeeded);
+        && run.trace.ops().last().is_some_and(succeeded);
     let shows = |property| reads && check::last_get_shows(property, &draw.lab.setup, &run.trace);
-    let values = last_answer(&run.trace.ops).map_or(0, |values| values.len());
+    let values = last_answer(run.trace.ops().last()).map_or(0, |values| values.len());
     match draw.goal.property {
         property @ (Claim::FreshReads | Claim::ReadYourWrites | Claim::MonotonicReads) => shows(property),
         Claim::Linearizable => {
@@ -202,8 +205,8 @@ fn shows(draw: &Draw<'_>, plan: &[Move], run: &PlanRun) -> bool {
         // A write that is made only after the read can cause a loss that the read does not show.
         Claim::NoLostWrites => {
             let may_be_displaced = reads && draw.lab.setup.config.versions == Versions::LastWriteWins;
-            (shows(Claim::FreshReads) || may_be_displaced && lacks_the_last_acknowledged(&run.trace.ops))
-                && made_before_the_last(&run.trace.ops)
+            (shows(Claim::FreshReads) || may_be_displaced && lacks_the_last_acknowledged(run.trace.ops()))
+                && made_before_the_last(run.trace.ops())
         }
         Claim::NoResurrection => shows(Claim::FreshReads) && values > 0,
         Claim::CausalSiblings => reads,
@@ -213,7 +216,7 @@ fn shows(draw: &Draw<'_>, plan: &[Move], run: &PlanRun) -> bool {
 
 /// Whether the last request returned another write than the last one to succeed before it. Under last-write-wins, that is no
 /// stale read if the two writes were concurrent.
-fn lacks_the_last_acknowledged(ops: &[Op]) -> bool {
+fn lacks_the_last_acknowledged(ops: Slice<'_, Op>) -> bool {
     let Some((get, earlier)) = ops.split_last() else { return false };
     let acknowledged = earlier.iter().filter(|op| op.kind.is_write() && succeeded(op));
     let ended = acknowledged.filter_map(|op| Some((op.end_by(get.start_at)?.position, op.request)));
@@ -221,7 +224,7 @@ fn lacks_the_last_acknowledged(ops: &[Op]) -> bool {
     ended.max().is_some_and(|(_, last)| returned.into_iter().all(|version| version.request != last))
 }
 
-fn made_before_the_last(ops: &[Op]) -> bool {
+fn made_before_the_last(ops: Slice<'_, Op>) -> bool {
     ops.last().is_some_and(|last| ops.iter().filter_map(|op| op.dot).all(|(_, at)| at < last.start_at))
 }
 

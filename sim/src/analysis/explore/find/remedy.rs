@@ -129,7 +129,7 @@ fn described(
     let Candidate { changes, lab, replay, failure } = candidate;
     let setting = changes.iter().map(|change| change.setting()).collect::<Vec<_>>().join(", ");
     let mut cost: Vec<String> = failure.into_iter().map(|(_, sentence)| sentence).collect();
-    cost.extend(cost::of_requests(&found.ops, &replay.ops));
+    cost.extend(cost::of_requests(&found.ops, &replay.ops, &replay.scenario.setup));
     cost.extend(changes.iter().map(|change| change.price(&lab.setup.config).to_owned()));
     let advice = store.map(|store| {
         let steps: Vec<String> = changes.iter().filter_map(|change| change.in_words_of(store)).collect();

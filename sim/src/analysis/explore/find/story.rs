@@ -49,7 +49,10 @@ pub(super) fn narrate(
     for (number, (step, planned)) in scenario.steps.iter_mut().zip(plan).enumerate() {
         let op = crate::model::lesson::operation(&step.act).and_then(|request| trace.op_named(&request.id));
         let overlaps = op.is_some_and(|op| {
-            trace.ops.iter().any(|other| other.start_at < op.start_at && other.end_by(op.start_at).is_none())
+            trace
+                .ops()
+                .iter()
+                .any(|other| other.start_at < op.start_at && other.end_by(op.start_at).is_none())
         });
         let clause = op.map_or_else(|| fault(setup, &step.act), |op| request(setup, op));
         // A period that is switched off takes no time.
@@ -75,7 +78,8 @@ pub(super) fn narrate(
         step.say = if is_instant { story.last().cloned() } else { Some(format!("{said}.")) };
     }
     // Where no read shows the damage, the checker names it.
-    let is_read = trace.ops.last().is_some_and(|op| !op.kind.is_write()) && property != Claim::CausalSiblings;
+    let is_read =
+        trace.ops().last().is_some_and(|op| !op.kind.is_write()) && property != Claim::CausalSiblings;
     if let Some(last) = story.last_mut().filter(|_| !is_read) {
         *last = format!("{last} {}", judgement.why);
     }
@@ -84,7 +88,7 @@ pub(super) fn narrate(
     scenario.expectations =
         vec![Expectation { at: None, what: Expected::Claim { claim: property, verdict: judgement.verdict } }];
     let difference = super::difference::explain(&recording, property);
-    Some(Narrated { scenario, ops: trace.ops.clone(), judgement, story, difference })
+    Some(Narrated { scenario, ops: trace.ops().iter().cloned().collect(), judgement, story, difference })
 }
 
 const fn headline(property: Claim) -> &'static str {
@@ -245,7 +249,7 @@ mod tests {
             );
             let mut run = Recording::open(ScenarioFile::parse(&file).unwrap(), Vec::new());
             run.run_to_end();
-            assert_eq!(outcome(&run, &run.trace().ops[1]), ", and gets milk from A, while B has nothing");
+            assert_eq!(outcome(&run, &run.trace().ops()[1]), ", and gets milk from A, while B has nothing");
         }
     }
 }

@@ -70,9 +70,8 @@ fn a_coordinator_and_one_replica_are_never_three_acks_and_a_shared_slot_is_notic
     let run = stand_in(1, 3, "A");
     assert_eq!((outcome(&run), checked(&run)), (OpOutcome::Unknown, None));
     let mut trace = run.trace().clone();
-    for event in &mut trace.events {
-        event.notes.retain(|note| !matches!(note, Note::StandsIn { owner, .. } if *owner != NodeId(0)));
-    }
+    let is_kept = |note: &Note| !matches!(note, Note::StandsIn { owner, .. } if *owner != NodeId(0));
+    trace.records().events.change_where(|_| true, |event| event.notes.retain(is_kept));
     let why = needless_failure(run.setup(), &trace).unwrap();
     assert!(why.contains("D and A had both stored it"), "{why}");
 }
@@ -106,14 +105,18 @@ fn a_declined_request_goes_to_the_new_owner_and_one_that_does_not_is_noticed() {
     for request in ["get = { key = 'k', via = 'D' }", "put = { key = 'k', value = 'v', via = 'D' }"] {
         let healthy = outdated_ring(request, "note = true");
         assert_eq!(outcome(&healthy), OpOutcome::Ok, "{request}");
-        assert!(healthy.trace().again.is_empty(), "no write is made twice");
+        assert!(healthy.trace().repeated_writes().is_empty(), "no write is made twice");
 
         let run = outdated_ring(request, "crash = 'B'");
         assert_eq!((outcome(&run), checked(&run)), (OpOutcome::Failed, None), "{request}");
         let mut trace = run.trace().clone();
-        let began = trace.ops[0].start_at;
-        trace.ops[0].sent.retain(|id| run.trace().message(*id).envelope.to != NodeId(1));
-        for event in trace.events.iter_mut().skip(usize::try_from(began).unwrap()) {
+        let began = trace.ops()[0].start_at;
+        trace
+            .op_mut(ringside_core::RequestId(0))
+            .sent
+            .retain(|id| run.trace().message(*id).envelope.to != NodeId(1));
+        for index in began..run.len() {
+            let event = trace.records().events.get_mut(index).unwrap();
             event.notes.retain(|note| !matches!(note, Note::Coordinates { .. }));
         }
         let why = needless_failure(run.setup(), &trace).unwrap();

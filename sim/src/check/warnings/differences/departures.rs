@@ -54,7 +54,7 @@ fn kept_hint(recording: &Recording, departure: &Departure<'_>, now: &Snapshot) -
     let running = departure.switched..=stopped.map_or(now.position, |(at, _)| at.min(now.position));
     let is_delivered = |owner: NodeId, key: &Key| {
         let mut merged = trace
-            .hints
+            .hints()
             .iter()
             .filter(|hint| hint.fact == HintFact::Merged && running.contains(&hint.position));
         merged.any(|hint| (hint.holder, hint.owner, &hint.key) == (leaver, owner, key))

@@ -15,7 +15,7 @@ pub(super) fn warning(recording: &Recording, snapshot: &Snapshot) -> Option<Stri
     let (setup, trace) = (recording.setup(), recording.trace());
     let (mut acts, mut window) = (trace.acts().peekable(), setup.config.hint_window);
     let mut down_since = vec![None; setup.names.len()];
-    for hint in trace.hints.iter().take_while(|hint| hint.position <= snapshot.position) {
+    for hint in trace.hints().iter().take_while(|hint| hint.position <= snapshot.position) {
         while let Some((_, event)) = acts.next_if(|(position, _)| *position <= hint.position) {
             let What::Act { act, .. } = &event.what else { continue };
             if let Act::Set(change) = act {
@@ -52,7 +52,7 @@ pub(super) fn older_than_grace(recording: &Recording, position: u64) -> Option<S
     let mut acts = trace.acts().peekable();
     let mut tombstones = recording.setup().config.tombstones;
     let mut stored = BTreeMap::new();
-    for hint in trace.hints.iter().take_while(|hint| hint.position <= position) {
+    for hint in trace.hints().iter().take_while(|hint| hint.position <= position) {
         while let Some((_, event)) = acts.next_if(|(at, _)| *at <= hint.position) {
             if let What::Act { act: Act::Set(change), .. } = &event.what {
                 tombstones = change.tombstones.unwrap_or(tombstones);
@@ -79,7 +79,7 @@ pub(super) fn older_than_grace(recording: &Recording, position: u64) -> Option<S
 
 /// Warns of the first hint that was passed on to the key's current owners because its intended owner had left or been removed.
 pub(super) fn outlives_owner(recording: &Recording, snapshot: &Snapshot) -> Option<String> {
-    let hints = recording.trace().hints.iter().take_while(|hint| hint.position <= snapshot.position);
+    let hints = recording.trace().hints().iter().take_while(|hint| hint.position <= snapshot.position);
     let departure = |hint: &HintRecord| {
         snapshot.plan.log().iter().find_map(|change| match change {
             Change::Remove(dead) => dead.contains(&hint.owner).then_some("been removed"),

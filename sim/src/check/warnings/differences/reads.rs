@@ -55,8 +55,9 @@ pub(super) fn late_repair(request: &Request<'_>) -> Option<String> {
             && later.key == op.key
             && found.is_some_and(|found| !Rules::of(config).descends(found, returned))
     };
-    let ops = &recording.trace().ops;
-    let later = ops[ops.partition_point(|other| other.start_at <= end.position)..].iter().take(SEARCHED);
+    let ops = recording.trace().ops();
+    let later =
+        ops.range(ops.partition_point(|other| other.start_at <= end.position)..).iter().take(SEARCHED);
     let older = later.take_while(|later| later.start_at < repaired).find(goes_back)?;
     Some(format!(
         "{} answered before it had repaired {}, and {} then read an older value. Cassandra repairs first, as read_repair = \

@@ -17,7 +17,7 @@ pub(super) fn warnings(recording: &Recording, position: u64) -> [Option<String>;
     }
     let trace = recording.trace();
     let clocks = Clocks::of(trace);
-    let ops = trace.ops.iter().take_while(|op| op.start_at <= position);
+    let ops = trace.ops().iter().take_while(|op| op.start_at <= position);
     // For each key, the write that wins here and the one that would win in Cassandra.
     let mut winners: BTreeMap<&Key, [Write<'_>; 2]> = BTreeMap::new();
     for write in ops.filter_map(|op| Write::of(op, trace, &clocks, position)) {

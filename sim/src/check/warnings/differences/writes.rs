@@ -97,7 +97,7 @@ pub(super) fn hint_on_fallback(request: &Request<'_>) -> Option<String> {
     let mut later = trace.acts().filter(|(at, _)| (*stored..=position).contains(at));
     let (fault, _) =
         later.find(|(_, event)| matches!(&event.what, What::Act { act, .. } if separates(act)))?;
-    let since = &trace.hints[trace.hints.partition_point(|record| record.position < *stored)..];
+    let since = trace.hints().range(trace.hints().partition_point(|record| record.position < *stored)..);
     let was_delivered = since.iter().take_while(|record| record.position < fault).any(|record| {
         (record.fact, record.holder, record.owner, &record.key)
             == (HintFact::Merged, hint.holder, hint.owner, &op.key)
