@@ -48,7 +48,7 @@ pub use views::ring::{layers as ring, legend, messages, overlap, stretch};
 
 use ringside_core::{Key, NodeId, RequestId, Time};
 use ringside_sim::lesson::Spot;
-use ringside_sim::{Act, MessageId, NodeState, Op, Recording, Setup, Slice, Snapshot, Trace, What};
+use ringside_sim::{Act, MessageId, NodeState, Op, Recording, Setup, Slice, Snapshot, Trace};
 
 /// A run at one position and one moment, with a selection.
 #[derive(Clone, Copy, Debug)]
@@ -183,7 +183,7 @@ impl<'a> View<'a> {
         let mut acts = self.trace().acts().take_while(|(position, _)| *position <= self.position);
         self.state(node) == NodeState::Left
             && !self.setup().founding().any(|founder| founder == node)
-            && !acts.any(|(_, event)| matches!(&event.what, What::Act { act, .. } if brings(act)))
+            && !acts.any(|(_, event)| matches!(event.act(), Some(act) if brings(act)))
     }
 
     /// Whether each key has only one replica, so that quorums play no part.

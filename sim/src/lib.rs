@@ -111,9 +111,8 @@ pub mod guarantee {
 /// The count of a run's requests up to a moment, which pictures and reports share.
 pub mod traffic {
     pub use crate::check::traffic::{
-        Counts, Latencies, LatencyBuckets, Losses, Outcomes, Requests, SplitBrain, Traffic, Usage,
+        CopySample, Counts, Latencies, LatencyBuckets, Losses, Outcomes, Requests, SplitBrain, Traffic, Usage,
     };
-    pub use crate::history::copy_samples::CopySample;
     pub use crate::support::sorted::percentile;
 }
 

@@ -7,9 +7,11 @@ mod admit;
 mod background;
 mod branch;
 mod close_up;
+mod derived;
 mod ends;
 mod faults;
 mod loads;
+mod machines;
 mod manual;
 mod periodic;
 mod picks;
@@ -21,22 +23,22 @@ mod twin;
 
 pub use crate::model::limits::{check_key, check_value};
 pub use close_up::CloseUp;
+pub(crate) use derived::Derivation;
 pub use ends::Effect;
 pub use loads::LoadPeriod;
 pub(crate) use twin::Recasting;
 pub use twin::{Telling, Twin, TwinError};
 
+use self::derived::Derived;
 use self::faults::FaultLog;
 use self::room::Room;
 use crate::history::snapshot::Snapshot;
-use crate::history::staleness::Diagnoses;
 use crate::history::trace::Trace;
 use crate::model::act::{Act, Operation};
 use crate::model::labels::Labels;
 use crate::model::lesson::Lesson;
 use crate::model::scenario::{Scenario, ScenarioFile};
 use crate::model::setup::Setup;
-use crate::support::derived::Derived;
 use crate::world::{SnapshotCache, Standstill, World};
 use ringside_core::{NodeId, Ring, Span, Time};
 use std::collections::BTreeSet;
@@ -78,6 +80,11 @@ impl Cursor {
     pub(crate) const fn without_trees() -> Self {
         Self { at: None, last: SnapshotCache::without_trees() }
     }
+
+    /// The position that its world has reached.
+    pub(crate) fn position(&self) -> u64 {
+        self.at.as_ref().map_or(0, World::position)
+    }
 }
 
 /// A saved world from which a replay can start.
@@ -117,7 +124,6 @@ pub struct Recording {
     head: World,
     finished: bool,
     close_up: Option<CloseUp>,
-    diagnoses: Diagnoses,
     derived: Derived,
 }
 
@@ -130,14 +136,6 @@ struct Repeated {
 }
 
 impl Recording {
-    pub(crate) const fn diagnoses(&self) -> &Diagnoses {
-        &self.diagnoses
-    }
-
-    pub(crate) const fn derived(&self) -> &Derived {
-        &self.derived
-    }
-
     /// A run in which nothing has happened yet.
     #[must_use]
     pub fn new(scenario: Scenario) -> Self {
@@ -172,7 +170,6 @@ impl Recording {
             head,
             finished: false,
             close_up: None,
-            diagnoses: Diagnoses::default(),
             derived: Derived::default(),
         }
     }
@@ -421,6 +418,7 @@ impl Recording {
         let nearest = &*self.checkpoints[self.checkpoints_until(position) - 1].world;
         let near = at.take().filter(|world| (nearest.position()..=position).contains(&world.position()));
         let world = at.insert(near.unwrap_or_else(|| nearest.clone()));
+        world.add_machines_of(&self.head);
         while world.position() < position {
             let moved = step(world, &self.acts[..self.done], self.end_at(), None);
             assert!(moved, "a replay goes as far as the run went");

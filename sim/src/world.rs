@@ -16,6 +16,7 @@ mod faults;
 mod host;
 mod load;
 mod lost_writes;
+mod machines;
 mod nodes;
 mod one_message;
 mod queue;

@@ -64,8 +64,8 @@ impl<'a> Reading<'a> {
     pub(crate) fn timestamp(&self, write: &Op) -> u64 {
         let (dot, position) = write.dot.expect("it is a write");
         let skews =
-            self.events().take_while(|(at, _)| *at < position).filter_map(|(_, event)| match event.what {
-                What::Act { act: Act::Skew { node, by }, .. } if node == dot.actor.node => Some(by),
+            self.events().take_while(|(at, _)| *at < position).filter_map(|(_, event)| match event.act() {
+                Some(&Act::Skew { node, by }) if node == dot.actor.node => Some(by),
                 _ => None,
             });
         self.run.trace().time_of(position).as_micros().saturating_add_signed(skews.sum())

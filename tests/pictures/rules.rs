@@ -2,7 +2,7 @@
 
 use ringside_core::{Key, Kind, Message, NodeId, Note};
 use ringside_sim::scenario::span;
-use ringside_sim::{Act, Op, OpOutcome, What};
+use ringside_sim::{Act, Op, OpOutcome};
 
 use super::reading::{Reading, replies, succeeded, value};
 use super::ring::siblings::true_reason;
@@ -179,7 +179,8 @@ const CAUSES: &[Rule] = &[
         stale(s, |write, get| {
             let mut between =
                 s.reading.events().filter(|(at, _)| succeeded(write, *at) && *at < get.start_at);
-            replies(get).contains(&node) && between.any(|(_, event)| matches!(event.what, What::Act { act: Act::Wipe(wiped), .. } if wiped == node))
+            replies(get).contains(&node)
+                && between.any(|(_, event)| matches!(event.act(), Some(&Act::Wipe(wiped)) if wiped == node))
         })
     }),
     ("Stale read: {} has a later timestamp.", |s, said| {
@@ -197,10 +198,8 @@ const CAUSES: &[Rule] = &[
     // With all its caveats, this is one statement.
     ("The read is fresh: {}", |s, said| {
         let is_fault = |act: &Act| !matches!(act, Act::Operation(_) | Act::Skew { .. });
-        let has_faults = s
-            .reading
-            .events()
-            .any(|(_, event)| matches!(&event.what, What::Act { act, .. } if is_fault(act)));
+        let has_faults =
+            s.reading.events().any(|(_, event)| matches!(event.act(), Some(act) if is_fault(act)));
         let gets = s
             .reading
             .run

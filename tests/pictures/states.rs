@@ -1,7 +1,7 @@
 //! Rules for verdicts on the state of a request, of a node, and of what nodes believe.
 
 use ringside_core::{NodeId, ReadRepair};
-use ringside_sim::{Act, NodeSnapshot, NodeState, What};
+use ringside_sim::{Act, NodeSnapshot, NodeState};
 
 use super::reading::{Reading, replies, share, succeeded};
 use super::statement::{Rule, Subject};
@@ -39,8 +39,8 @@ pub(super) const RULES: &[Rule] = &[
     }),
     ("Its disk is intact.", |s, _| {
         let Act::Restart(node) = action(s)? else { return None };
-        let crashes = |what: &What| matches!(what, What::Act { act: Act::Crash(it), .. } if it == node);
-        let (crash, _) = s.reading.events().filter(|(_, event)| crashes(&event.what)).last()?;
+        let crashes = |act: Option<&Act>| matches!(act, Some(Act::Crash(it)) if it == node);
+        let (crash, _) = s.reading.events().filter(|(_, event)| crashes(event.act())).last()?;
         let before = Reading::at(s.reading.run, crash - 1);
         Some(before.now.nodes[node.index()].store == s.reading.now.nodes[node.index()].store)
     }),
@@ -66,10 +66,7 @@ fn state<'a>(s: &Subject<'a>, name: &str) -> Option<&'a NodeSnapshot> {
 
 /// The action of the latest event.
 fn action<'a>(s: &Subject<'a>) -> Option<&'a Act> {
-    match &s.reading.run.trace().event(s.reading.now.position)?.what {
-        What::Act { act, .. } => Some(act),
-        _ => None,
-    }
+    s.reading.run.trace().act_at(s.reading.now.position)
 }
 
 /// How many nodes suspect this one although it runs, or do not although it has stopped.

@@ -49,7 +49,7 @@ pub(super) const DURATIONS: &[Rule] = &[
 
 pub(super) const LOST_DISKS: &[Rule] = &[("It lost {}.", |s, said| {
     let Reading { run, now, .. } = s.reading;
-    let What::Act { act: Act::Wipe(node), .. } = run.trace().event(now.position)?.what else { return None };
+    let Some(&Act::Wipe(node)) = run.trace().event(now.position)?.act() else { return None };
     let before = &run.snapshot(now.position - 1).nodes[node.index()];
     let count = |noun: &str| {
         said[0]

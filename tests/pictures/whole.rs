@@ -85,7 +85,7 @@ impl Drawn<'_> {
         let mut missing = Vec::new();
         for (_, event) in view.trace().acts().take_while(|(position, _)| *position <= view.position) {
             let What::Act { act, request, .. } = &event.what else { continue };
-            let words = match (act, request.and_then(|request| view.trace().op(request))) {
+            let words = match (&**act, request.and_then(|request| view.trace().op(request))) {
                 (_, Some(op)) => {
                     vec![format!("{} {}", op.kind.name(), op.key), value(op).unwrap_or("").to_owned()]
                 }

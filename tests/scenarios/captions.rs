@@ -421,8 +421,7 @@ fn acks_match_the_ring(view: &View<'_>, text: &str) -> Vec<bool> {
         let Fact::Acked(nodes) = fact else { return None };
         // After a restart the ring is about that node, and lists no acks.
         let last = view.trace().acts().take_while(|(position, _)| *position <= view.position).last();
-        let restarted =
-            last.is_some_and(|(_, event)| matches!(event.what, What::Act { act: Act::Restart(_), .. }));
+        let restarted = last.is_some_and(|(_, event)| matches!(event.act(), Some(Act::Restart(_))));
         (!restarted || !marked_as_acked(view).is_empty()).then(|| ring_lists_acks(view, &nodes))
     };
     Words::of(view).facts(text).into_iter().filter_map(matches).collect()

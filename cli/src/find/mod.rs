@@ -99,7 +99,7 @@ fn table(search: &Search, origin: &Scenario, json: bool) -> Result<ExitCode, Fai
     print(&if json {
         json_text(table.to_json(), warning)
     } else {
-        text::warning(warning.as_deref()) + &text::table(&table)
+        text::warning(warning.as_deref()) + &text::table(&table, search.store())
     })
 }
 
@@ -125,7 +125,7 @@ fn one(
     drop(bar);
     let finding = Finding::of(search, property, &found, remedy.as_ref());
     let warning = assumed_replication(origin);
-    let mut text = text::warning(warning.as_deref()) + &text::finding(&finding);
+    let mut text = text::warning(warning.as_deref()) + &text::finding(&finding, search.store());
     match (finding.counterexample.as_ref().map(|found| &found.scenario), out) {
         (Some(scenario), Some(out)) => {
             fs::write(out, scenario).map_err(|error| {

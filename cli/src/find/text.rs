@@ -1,6 +1,7 @@
 //! The results of `ringside find` as text.
 
 use ringside_report::find::{Cell, Counterexample, Finding, Footnotes, Row, Status, Table};
+use ringside_sim::preset::Store;
 use ringside_sim::{Claim, plural};
 use std::collections::BTreeSet;
 
@@ -8,7 +9,7 @@ pub(super) fn warning(warning: Option<&str>) -> String {
     warning.map(|warning| format!("{warning}\n\n")).unwrap_or_default()
 }
 
-pub(super) fn table(Table { runs, properties: rows, .. }: &Table) -> String {
+pub(super) fn table(Table { runs, properties: rows, .. }: &Table, store: Option<Store>) -> String {
     let notes = Footnotes::of(rows);
     let mut grid = vec![("", rows[0].cells.iter().map(|cell| cell.fault.name().to_owned()).collect())];
     for row in rows {
@@ -35,7 +36,7 @@ pub(super) fn table(Table { runs, properties: rows, .. }: &Table) -> String {
     lines.extend(rows.iter().filter_map(|row| row.not_searched.clone()).collect::<BTreeSet<_>>());
     let violated = || rows.iter().filter_map(|row| Some((row.property, row.counterexample.as_ref()?)));
     lines.extend(violated().map(|(property, found)| {
-        format!("\n{}\n  {}", story(property, found), remedy(found).replace('\n', "\n  "))
+        format!("\n{}\n  {}", story(property, found), remedy(found, store).replace('\n', "\n  "))
     }));
     lines.extend(violated().next().map(|(property, _)| {
         format!(
@@ -61,10 +62,10 @@ fn cell(row: &Row, cell: &Cell, notes: &Footnotes<'_>) -> String {
     }
 }
 
-pub(super) fn finding(finding: &Finding) -> String {
+pub(super) fn finding(finding: &Finding, store: Option<Store>) -> String {
     if let Some(found) = &finding.counterexample {
         let why = found.why.replace(". ", ".\n");
-        return format!("{}\n\n{why}\n\n{}\n", story(finding.property, found), remedy(found));
+        return format!("{}\n\n{why}\n\n{}\n", story(finding.property, found), remedy(found, store));
     }
     let (property, runs, why) = (finding.property.name(), finding.runs, &finding.why);
     if finding.guaranteed {
@@ -84,8 +85,8 @@ fn story(property: Claim, found: &Counterexample) -> String {
     format!("{} is violated ({}): {}.{steps}{difference}", property.name(), found.fault.name(), found.title)
 }
 
-fn remedy(found: &Counterexample) -> String {
-    let effect = found.remedy_effect("with these faults");
+fn remedy(found: &Counterexample, store: Option<Store>) -> String {
+    let effect = found.remedy_effect("with these faults", store);
     match found.remedy.found() {
         Some(remedy) => format!("Remedy: {}\n{effect}\nCost: {}", remedy.setting, remedy.cost),
         None => format!("Remedy: none. {effect}"),

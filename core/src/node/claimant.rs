@@ -18,6 +18,7 @@ use super::note::Note;
 use super::plan::{Change, Peer, Plan};
 use crate::id::{Actor, NodeId};
 use crate::ring::Ring;
+use crate::ring::RingOptions;
 use alloc::vec::Vec;
 
 /// The claimant according to `members`; `None` if the cluster has no members.
@@ -86,8 +87,15 @@ pub fn unconfirmed(
     others.find(|member| !heard.contains(member) && !expected.contains(member) && believes_up(*member))
 }
 
-/// The next plan, if this node is the claimant and has something to decide. `n` is the configured N.
-pub(super) fn decide(turn: &Turn<'_>, membership: &Membership, members: &Members, n: u32) -> Option<Plan> {
+/// The next plan, if this node is the claimant and has something to decide. `n` is the configured N, and `joiners` may place
+/// the tokens of a new node.
+pub(super) fn decide(
+    turn: &Turn<'_>,
+    membership: &Membership,
+    members: &Members,
+    n: u32,
+    joiners: Option<&RingOptions>,
+) -> Option<Plan> {
     let plan = membership.plan();
     if claimant(members) != Some(turn.me)
         || unconfirmed(turn.me, membership, plan, &[], &|member| turn.up(member)).is_some()
@@ -97,7 +105,7 @@ pub(super) fn decide(turn: &Turn<'_>, membership: &Membership, members: &Members
     let by = Actor { node: turn.me, boot: membership.boot() };
     Some(match decision(members, plan, n)? {
         Decision::LowerN => plan.lower(by, n),
-        Decision::Begin(change) => plan.begin(by, change),
+        Decision::Begin(change) => plan.begin(by, change).with_options(joiners),
         Decision::Abort => plan.abort(by),
         Decision::Switch => plan.switch(by, |node| last_boot(membership, members, node)),
     })

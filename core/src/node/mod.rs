@@ -41,6 +41,7 @@ use crate::config::Config;
 use crate::id::{Actor, NodeId};
 use crate::mutant::Mutant;
 use crate::random::Random;
+use crate::ring::RingOptions;
 use crate::time::{Now, Time};
 use alloc::sync::Arc;
 use anti_entropy::{AntiEntropy, Ownership};
@@ -86,6 +87,8 @@ pub struct Node {
     transfers: Transfers,
     /// The configured N, R and W. A larger N takes effect only once the plan has it.
     wanted: Quorums,
+    /// See [`Node::place_joiners`].
+    joiners: Option<Arc<RingOptions>>,
 }
 
 impl Node {
@@ -146,6 +149,7 @@ impl Node {
             collection,
             transfers,
             wanted,
+            joiners: None,
         };
         node.resume_transfers(start.at);
         node

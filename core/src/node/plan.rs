@@ -11,6 +11,7 @@ mod moves;
 mod wire;
 
 use crate::id::{Actor, Key, NodeId};
+use crate::ring::RingOptions;
 use crate::ring::{self, Range, Ring};
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::sync::Arc;
@@ -228,6 +229,18 @@ impl Plan {
         let mut plan = self.successor(by);
         plan.prepare(change);
         plan
+    }
+
+    /// The plan with a next ring that has these options, if they [extend](RingOptions::extends) those of the current ring.
+    pub(super) fn with_options(mut self, options: Option<&RingOptions>) -> Self {
+        let options = options.filter(|options| options.extends(self.ring().options()));
+        let (Some(options), Some(change)) = (options, self.pending.clone()) else { return self };
+        // The current ring keeps its identity, by which nodes know that their keys have not moved.
+        let current = Arc::clone(self.ring());
+        self.derived.ring = Arc::new(current.with_options(options));
+        self.prepare(change);
+        self.derived.ring = current;
+        self
     }
 
     /// The next plan, with the pending change aborted.

@@ -11,6 +11,7 @@ use super::transfer::{KeyRole, Roles, Transfer, Transfers};
 use super::{Admin, Node, Turn};
 use crate::config::Config;
 use crate::id::{Key, NodeId};
+use crate::ring::RingOptions;
 use crate::time::{Now, Time};
 use alloc::sync::Arc;
 
@@ -36,6 +37,15 @@ impl Node {
     /// A node with an empty disk knows only the founders, so it needs seeds once none of them is reachable. Seeds are not stored on disk.
     pub fn set_seeds(&mut self, seeds: &[NodeId]) {
         self.gossip.set_seeds(seeds);
+    }
+
+    /// Places the tokens of nodes that the ring's options did not foresee. `options` must be those of the ring with further nodes, or they
+    /// have no effect.
+    ///
+    /// Any member may decide on the next ring, so call this on all of them before such a node joins. The options are not stored on disk
+    /// until then.
+    pub fn place_joiners(&mut self, options: &RingOptions) {
+        self.joiners = Some(Arc::new(options.clone()));
     }
 
     /// Asks a former member to join again, or to replace a `dead` member, although it has not learnt of its removal yet. It would refuse
@@ -284,7 +294,7 @@ impl Node {
         }
         let Self { actor, config, disk, membership, detector, .. } = self;
         let turn = Turn { me: actor.node, now, config, ring: membership.ring(), detector, out };
-        claimant::decide(&turn, membership, &disk.members, self.wanted.n)
+        claimant::decide(&turn, membership, &disk.members, self.wanted.n, self.joiners.as_deref())
     }
 }
 

@@ -169,6 +169,12 @@ impl RingOptions {
         self
     }
 
+    /// Whether these options are the `earlier` ones, with the placed tokens or token counts of at least one further node.
+    pub(crate) fn extends(&self, earlier: &Self) -> bool {
+        self != earlier
+            && self.clone().for_nodes(&|name| earlier.nodes().any(|known| known == name)) == *earlier
+    }
+
     fn with_room_for(mut self, position: u64) -> Result<Self, OptionError> {
         let size = *self.size.get_or_insert(Self::DEFAULT_SIZE);
         if position >= size {
@@ -301,6 +307,11 @@ impl Ring {
     #[must_use]
     pub fn options(&self) -> &RingOptions {
         self.options.get()
+    }
+
+    /// The same ring with options that [extend](RingOptions::extends) its own.
+    pub(crate) fn with_options(&self, options: &RingOptions) -> Self {
+        Self { options: Optional::of(options.clone()), ..self.clone() }
     }
 
     /// The position of a key: its placed position if it has one, otherwise derived from its hash.

@@ -116,7 +116,7 @@ fn groups(run: &Run) -> ClientGroups {
 pub(super) fn context_of(run: &Run, client: &str, key: &Key) -> Carried {
     let here = run.position();
     let acts = run.recording().trace().acts().take_while(|(position, _)| *position <= here);
-    let partitions = acts.filter(|(_, event)| matches!(event.what, What::Act { act: Act::Partition(_), .. }));
+    let partitions = acts.filter(|(_, event)| matches!(event.act(), Some(Act::Partition(_))));
     let split = partitions.last().map_or(0, |(position, _)| position);
     // Without datacenters, this client exists only since the partition, so its earlier requests do not count. What the default client
     // has seen since the partition is not shared.

@@ -14,8 +14,8 @@ use crate::refusal::Refusal;
 use crate::run::Run;
 use ringside_core::Key;
 use ringside_scene::{Performed, StageView, absence};
+use ringside_sim::Act;
 use ringside_sim::recording::Effect;
-use ringside_sim::{Act, What};
 
 /// Whether an action waits for the one before it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -188,7 +188,7 @@ fn end_of_recovery(run: &mut Run) -> Option<u64> {
     let here = run.position();
     run.end_of(Effect::Handoffs, here).filter(|end| *end > here)?;
     let acts = run.recording().trace().acts().take_while(|(position, _)| *position <= here);
-    let recoveries = acts.filter(|(_, event)| matches!(&event.what, What::Act { act, .. } if recovers(act)));
+    let recoveries = acts.filter(|(_, event)| matches!(event.act(), Some(act) if recovers(act)));
     let (recovery, _) = recoveries.last()?;
     run.end_of(Effect::Handoffs, recovery)
 }

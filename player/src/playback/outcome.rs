@@ -45,20 +45,20 @@ impl Outcome {
     /// detect it.
     pub(crate) fn of(recording: &Recording, position: u64) -> Self {
         let trace = recording.trace();
-        let event = usize::try_from(position).ok().and_then(|at| trace.events().get(at.checked_sub(1)?));
-        match event.map(|event| &event.what) {
-            Some(What::Act { request: Some(request), .. }) => Self::Answered(*request),
-            Some(What::Act { act: Act::Workload(_), .. }) => Self::Served { from: position },
+        if let Some(What::Act { request: Some(request), .. }) = trace.event(position).map(|event| &event.what)
+        {
+            return Self::Answered(*request);
+        }
+        match trace.act_at(position) {
+            Some(Act::Workload(_)) => Self::Served { from: position },
             // Only these actions wait for their messages. After the others, traffic continues for as long as the cluster runs.
-            Some(What::Act {
-                act:
-                    Act::Release(_)
-                    | Act::ToMessage { .. }
-                    | Act::Duplicate { .. }
-                    | Act::Replay { .. }
-                    | Act::Repair(_),
-                ..
-            }) => {
+            Some(
+                Act::Release(_)
+                | Act::ToMessage { .. }
+                | Act::Duplicate { .. }
+                | Act::Replay { .. }
+                | Act::Repair(_),
+            ) => {
                 let set_out =
                     |record: &MessageRecord| record.travel.is_some_and(|way| way.from_at == position);
                 let messages = (0..).zip(trace.messages()).filter(|(_, record)| set_out(record));

@@ -3,7 +3,7 @@
 use super::branch::{Branch, Parent, label};
 use super::{AT_ONCE, Run};
 use ringside_scene::Performed;
-use ringside_sim::{Act, ClientRouting, Recording, Scenario, ScenarioFile, Setup};
+use ringside_sim::{Act, ClientRouting, Recording, ScenarioFile, Setup};
 
 /// The name of a new run of the scenario as it was opened.
 const STARTED_OVER: &str = "started over";
@@ -24,7 +24,7 @@ impl Run {
         })
     }
 
-    /// Replays the run up to here with `setup`, whose differences have had no effect yet, such as a further machine.
+    /// The run up to here with `setup`, whose differences have had no effect yet, such as a further machine.
     pub(crate) fn with_setup(&self, setup: Setup) -> Recording {
         self.with_file(self.recording().file().edited(|scenario| scenario.setup = setup))
     }
@@ -32,10 +32,7 @@ impl Run {
     /// As [`Run::with_setup`], for a file that may also place the new machine's token.
     pub(crate) fn with_file(&self, file: ScenarioFile) -> Recording {
         let position = self.position();
-        let acts = self.recording().acts().iter().filter(|placed| placed.after < position).cloned().collect();
-        let mut recording = Recording::open(file, acts);
-        recording.mark_picked(self.recording().picked().iter().copied());
-        recording.run_on(position);
+        let recording = self.recording().with_file(file, position);
         debug_assert_eq!(recording.digest_at(position), self.recording().digest_at(position));
         recording
     }
@@ -235,8 +232,8 @@ impl Run {
         branch.changes += 1;
     }
 
-    /// Removes the oldest branches that are only earlier states of the current one, while all together exceed `ROOM`. Each action forks a
-    /// copy of the run, which takes memory, and the timeline still reaches everything that these branches had.
+    /// Removes the oldest branches that are only earlier states of the current one, while all together exceed `ROOM`. Each action forks
+    /// a branch, with counts and checkpoints of its own, and the timeline still reaches everything that these branches had.
     fn prune(&mut self) {
         /// The event budget for all branches together.
         const ROOM: u64 = 120_000;
@@ -250,18 +247,11 @@ impl Run {
                 spare
                     && new.acts().starts_with(old.acts())
                     && !old.acts().is_empty()
-                    && grows_into(old.scenario(), new.scenario())
+                    && old.scenario().grows_into(new.scenario())
             };
             let Some(at) = self.branches.iter().position(continued) else { return };
             self.branches.remove(at);
             self.current -= usize::from(at < self.current);
         }
     }
-}
-
-/// Whether two scenarios are equal but for machines that were added to the second.
-fn grows_into(old: &Scenario, new: &Scenario) -> bool {
-    let mut grown = old.clone();
-    let mut added = new.setup.names.iter().skip(old.setup.names.len());
-    added.all(|name| grown.setup.welcome(name).is_ok()) && grown == *new
 }

@@ -21,7 +21,7 @@ use ringside_core::Time;
 use ringside_sim::lesson::Spot;
 use ringside_sim::recording::Effect;
 use ringside_sim::scenario::PLAYGROUND;
-use ringside_sim::{Act, Placed, Recording, Scenario, ScenarioFile, What};
+use ringside_sim::{Act, Placed, Recording, Scenario, ScenarioFile};
 use scenes::Cache;
 use stop_comparison::StopComparison;
 use stops::SpotCache;
@@ -254,8 +254,7 @@ impl Run {
 
     /// The action that leads to a position.
     pub(crate) fn action_at(&self, position: u64) -> Option<&Act> {
-        let event = self.recording().trace().events().get(usize::try_from(position).ok()?.checked_sub(1)?)?;
-        if let What::Act { act, .. } = &event.what { Some(act) } else { None }
+        self.recording().trace().act_at(position)
     }
 
     /// Returns and clears the position that the last manual action leads to.

@@ -7,11 +7,11 @@ pub(crate) mod json;
 mod tests;
 
 use json::{Field, objects};
+use ringside_sim::Claim;
 use ringside_sim::explore::find::{self, Search};
 use ringside_sim::guarantee::Fault;
 use ringside_sim::preset::Store;
 use ringside_sim::share::link::FileLink;
-use ringside_sim::{Claim, ScenarioFile};
 use serde_json::Value as Json;
 
 /// The version of the JSON format.
@@ -245,11 +245,10 @@ impl Counterexample {
     }
 
     /// What the remedy achieves, or why there is none, as sentences. `faults` names the classes that it was checked with.
-    /// If the settings resemble a preset, only those of its store were tried, and this says so.
+    /// If the settings resemble the preset of a [`Search::store`], only those of that store were tried, and this says so.
     #[must_use]
-    pub fn remedy_effect(&self, faults: &str) -> String {
-        let store = || Store::of(ScenarioFile::parse(&self.scenario).ok()?.setup());
-        match (self.remedy == RemedyStatus::NoneFound).then(store).flatten() {
+    pub fn remedy_effect(&self, faults: &str, store: Option<Store>) -> String {
+        match store.filter(|_| self.remedy == RemedyStatus::NoneFound) {
             Some(store) => format!(
                 "No setting of {}, nor any two, is known to keep the property under these faults.",
                 store.name()

@@ -1,4 +1,5 @@
 use super::*;
+use ringside_sim::ScenarioFile;
 use ringside_sim::Setup;
 use serde_json::json;
 
@@ -41,7 +42,7 @@ fn a_missing_remedy_names_the_store_whose_settings_were_tried() {
         let file = ScenarioFile::parse(&format!("ringside = 2\ncluster = {{ {cluster} }}")).unwrap();
         let search = Search::of(&file).unwrap();
         let found = search.find(Claim::NoLostWrites, &mut |_| ()).counterexample.unwrap();
-        Counterexample::of(&found, RemedyStatus::NoneFound).remedy_effect("here")
+        Counterexample::of(&found, RemedyStatus::NoneFound).remedy_effect("here", search.store())
     };
     assert!(effect("preset = 'cassandra'").starts_with("No setting of Cassandra,"));
     assert_eq!(effect("w = 1"), RemedyStatus::NoneFound.effect("here"));

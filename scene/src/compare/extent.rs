@@ -9,7 +9,7 @@ use crate::story::loss::last_loss;
 use crate::story::{Performed, Story};
 use ringside_core::Config;
 use ringside_sim::recording::LoadPeriod;
-use ringside_sim::{Act, NodeState, Op, Placed, Recording, What};
+use ringside_sim::{Act, NodeState, Op, Placed, Recording};
 
 /// The maximum number of events in a story, so that a comparison is ready quickly.
 const MAX_EVENTS: u64 = 60_000;
@@ -172,7 +172,7 @@ fn configs(run: &Recording, from: u64, to: u64) -> Vec<Config> {
     let mut uses = Vec::new();
     let borrowers = Performed::missed_writes(run);
     for (position, event) in run.trace().acts().take_while(|(position, _)| *position <= to) {
-        let What::Act { act, .. } = &event.what else { continue };
+        let Some(act) = event.act() else { continue };
         let used = if run.is_under_load(position - 1) || matches!(act, Act::Workload(_)) {
             Some(Governed::All)
         } else if let Act::Operation(request) = act {

@@ -15,7 +15,7 @@ use crate::narration::narrate::Sentence;
 use crate::narration::text;
 use crate::story::{Presentation, Scene};
 use crate::views::{StageView, needs, slide_scale, traffic};
-use ringside_sim::{Act, Recording, Snapshot, What};
+use ringside_sim::{Act, Recording, Snapshot};
 
 /// The space around and between the panels, in pixels.
 const GAP: f64 = 8.0;
@@ -220,7 +220,7 @@ impl<'a> Pair<'a> {
             view.recording.load_period(view.position).is_some_and(|period| {
                 let mut later =
                     view.trace().acts().filter(|(at, _)| (period.begins..=view.position).contains(at));
-                later.any(|(_, event)| matches!(event.what, What::Act { act: Act::Set(_), .. }))
+                later.any(|(_, event)| matches!(event.act(), Some(Act::Set(_))))
             })
         };
         let applies = applies && !(self.scenes[side].is_about_traffic() && has_changed());

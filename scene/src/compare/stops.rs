@@ -31,7 +31,7 @@ pub(super) fn spot(run: &Recording, position: u64) -> Spot {
 }
 
 pub(super) fn action(run: &Recording, position: u64) -> Option<&Act> {
-    if let What::Act { act, .. } = &run.trace().event(position)?.what { Some(act) } else { None }
+    run.trace().event(position)?.act()
 }
 
 /// The positions of the actions at which a comparison stops to show a fault or its end. Consecutive actions of one kind at one

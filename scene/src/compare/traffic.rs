@@ -10,7 +10,7 @@ use crate::narration::text::{self, counted, grouped};
 use ringside_core::Config;
 use ringside_sim::guarantee::Settings;
 use ringside_sim::traffic::Traffic;
-use ringside_sim::{Act, Claim, Op, OpOutcome, Recording, What};
+use ringside_sim::{Act, Claim, Op, OpOutcome, Recording};
 
 /// The counts of both sides.
 pub(super) struct Counted {
@@ -81,7 +81,7 @@ impl Counted {
             && self.gaps.iter().all(|gap| {
                 matches!(gap.measure, Measure::Failures | Measure::StaleGets | Measure::SiblingGets)
             })
-            && later.any(|(_, event)| matches!(&event.what, What::Act { act, .. } if moves_data(act)))
+            && later.any(|(_, event)| matches!(event.act(), Some(act) if moves_data(act)))
     }
 
     /// Whether the sides differ in more than latency, and by more than chance.
@@ -237,7 +237,7 @@ fn promises(run: &Recording, from: u64, to: u64) -> Promises {
         versions: run.setup().config.versions,
     };
     for (position, event) in run.trace().acts() {
-        let brings_settings = matches!(event.what, What::Act { act: Act::Workload(_) | Act::Set(_), .. });
+        let brings_settings = matches!(event.act(), Some(Act::Workload(_) | Act::Set(_)));
         if !brings_settings || !(from..=to).contains(&position) || !run.is_under_load(position) {
             continue;
         }

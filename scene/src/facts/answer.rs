@@ -7,7 +7,7 @@ use crate::View;
 use ringside_core::{Content, Kind, NodeId, Siblings, Value, Version};
 use ringside_sim::Failure;
 use ringside_sim::trace::{OpEnd, OpKind};
-use ringside_sim::{Op, OpOutcome, Recording, Trace, What};
+use ringside_sim::{Op, OpOutcome, Recording, Trace};
 use std::sync::Arc;
 
 /// How many of the requests before a stale get are checked for further writes that it missed. The limit keeps a frame fast.
@@ -100,9 +100,7 @@ pub(crate) fn crashed_handler(trace: &Trace, op: &Op) -> Option<NodeId> {
     let is_forwarded = op.sent.iter().any(|id| trace.message(*id).envelope.message.kind() == Kind::Forward);
     let (node, since) = op.coordinator.or((!is_forwarded).then_some((op.via, op.start_at)))?;
     let mut during = trace.acts().filter(|(position, _)| (since..end.position).contains(position));
-    during
-        .any(|(_, event)| matches!(&event.what, What::Act { act, .. } if act.stops() == Some(node)))
-        .then_some(node)
+    during.any(|(_, event)| matches!(event.act(), Some(act) if act.stops() == Some(node))).then_some(node)
 }
 
 fn versions(end: &OpEnd) -> &[Arc<Version>] {

@@ -36,7 +36,7 @@ fn recent_actions<'a>(view: &View<'a>) -> impl Iterator<Item = (u64, &'a Act, Op
         [..trace.act_positions().partition_point(|position| *position <= view.position)];
     done.iter().rev().take(SEARCHED).filter_map(move |position| {
         let What::Act { act, request, .. } = &trace.event(*position)?.what else { return None };
-        Some((*position, act, request.and_then(|request| trace.op(request))))
+        Some((*position, &**act, request.and_then(|request| trace.op(request))))
     })
 }
 

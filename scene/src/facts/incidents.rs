@@ -7,7 +7,7 @@ use ringside_core::{NodeId, Time, Want};
 use ringside_sim::faults::{Fault, FaultPeriod, LinkFault};
 use ringside_sim::lesson::Spot;
 use ringside_sim::vocabulary::SETTINGS;
-use ringside_sim::{Act, ConfigChange, What};
+use ringside_sim::{Act, ConfigChange};
 use std::ops::Range;
 
 /// Something that holds for a while, or happens at one instant.
@@ -115,7 +115,7 @@ fn new_values(view: &View<'_>) -> Vec<NewValue> {
     let mut values: Vec<NewValue> = Vec::new();
     let mut config = view.setup().config.clone();
     for (position, event) in view.trace().acts().take_while(|(position, _)| *position <= view.position) {
-        let What::Act { act: Act::Set(change), .. } = &event.what else { continue };
+        let Some(Act::Set(change)) = event.act() else { continue };
         let changed = change.apply(&config);
         let all = ConfigChange::between(&config, &changed);
         config = changed;

@@ -100,10 +100,6 @@ fn is_slow(trace: &Trace, node: NodeId, position: u64) -> bool {
 /// The nodes and the factors of the `slow` actions up to a position.
 fn slowdowns(trace: &Trace, position: u64) -> impl Iterator<Item = (NodeId, u32)> {
     trace.acts().take_while(move |(at, _)| *at <= position).filter_map(|(_, event)| {
-        if let What::Act { act: Act::Slow { node, factor }, .. } = event.what {
-            Some((node, factor))
-        } else {
-            None
-        }
+        if let Some(&Act::Slow { node, factor }) = event.act() { Some((node, factor)) } else { None }
     })
 }

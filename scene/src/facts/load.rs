@@ -35,7 +35,7 @@ impl Schedule {
         let mut all: Vec<Sending> = Vec::new();
         for (here, event) in trace.acts().take_while(|(at, _)| *at <= position).filter(|(at, _)| *at > since)
         {
-            if let What::Act { act: Act::Workload(load), .. } = &event.what {
+            if let Some(Act::Workload(load)) = event.act() {
                 // The rates of two workloads add up only if the first still has requests to send.
                 let sent = all.iter_mut().filter(|it| it.last < event.at);
                 sent.for_each(|it| it.times.end = it.times.end.min(event.at));
@@ -45,7 +45,7 @@ impl Schedule {
                     times: event.at..event.at + load.lasts,
                     last: event.at + load.moment(load.operations().saturating_sub(1)),
                 });
-            } else if let What::Act { act: Act::StopWorkloads, .. } = event.what {
+            } else if let Some(Act::StopWorkloads) = event.act() {
                 // A request may have been sent at the very time of the stop.
                 let last = trace.ops().range(..trace.ops().partition_point(|op| op.start_at <= here)).last();
                 let end = last.map_or(event.at, |op| event.at.max(op.start + Span::from_micros(1)));
@@ -156,9 +156,10 @@ pub(crate) fn workloads(recording: &Recording) -> impl Iterator<Item = &Workload
 
 /// The workloads that have begun by a position.
 pub(crate) fn begun_workloads(trace: &Trace, position: u64) -> impl Iterator<Item = &Workload> {
-    trace.acts().take_while(move |(at, _)| *at <= position).filter_map(|(_, event)| {
-        if let What::Act { act: Act::Workload(load), .. } = &event.what { Some(load) } else { None }
-    })
+    trace
+        .acts()
+        .take_while(move |(at, _)| *at <= position)
+        .filter_map(|(_, event)| if let Some(Act::Workload(load)) = event.act() { Some(load) } else { None })
 }
 
 /// The latest period of load that has begun by a position, unless it is a lesson's own, whose stops decide what is shown.

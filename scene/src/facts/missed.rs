@@ -4,7 +4,7 @@
 use super::writes::{includes, made, newest};
 use ringside_core::version::Rules;
 use ringside_core::{Content, Key, NodeId, Note, RequestId, Siblings};
-use ringside_sim::{Act, Cursor, NodeSnapshot, Op, OpOutcome, Recording, Snapshot, What};
+use ringside_sim::{Act, Cursor, NodeSnapshot, Op, OpOutcome, Recording, Snapshot};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The number of a key's last writes that a [`StaleCopy`] is checked for. Older ones have been superseded, unless as many are siblings.
@@ -24,7 +24,7 @@ pub(crate) enum Mender {
 
 /// What the running nodes lack that the action at a position has brought back. Empty for any other event.
 pub(crate) fn missed_at(recording: &Recording, position: u64) -> Vec<Missed> {
-    let Some(What::Act { act, .. }) = recording.trace().event(position).map(|event| &event.what) else {
+    let Some(act) = recording.trace().act_at(position) else {
         return Vec::new();
     };
     let node = if let Act::Resume(node) = act { Some(*node) } else { act.starts() };

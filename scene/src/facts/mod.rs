@@ -62,7 +62,7 @@ pub(crate) mod wiped;
 pub(crate) mod writes;
 
 use ringside_core::{Key, RequestId, Wake};
-use ringside_sim::{Act, Event, Op, OpOutcome, Recording, Trace, What};
+use ringside_sim::{Act, Event, MessageId, Op, OpOutcome, Recording, Trace, What};
 
 /// The maximum number of earlier requests to search, where searching the whole run would take too long for one frame.
 const SEARCHED: usize = 256;
@@ -105,13 +105,10 @@ pub(crate) fn is_manual(recording: &Recording, position: u64) -> bool {
 
 /// The request that an event belongs to.
 pub(crate) fn request_of(trace: &Trace, event: &Event) -> Option<RequestId> {
+    let of_message = |id: MessageId| trace.messages().get(id.0 as usize)?.envelope.message.request();
     let request = match event.what {
-        What::Delivered(id)
-        | What::Waits(id)
-        | What::Lost(id, _)
-        | What::Act { act: Act::ToMessage { message: id, .. }, .. } => {
-            trace.messages().get(id.0 as usize)?.envelope.message.request()
-        }
+        What::Delivered(id) | What::Waits(id) | What::Lost(id, _) => of_message(id),
+        What::Act { ref act, .. } if let Act::ToMessage { message, .. } = **act => of_message(message),
         What::Woke(_, Wake::TimeLimit(request) | Wake::HalfTime(request))
         | What::GaveUp(request)
         | What::Asked(_, request)

@@ -5,7 +5,7 @@ use super::delivery::{delivered, delivered_at};
 use crate::View;
 use ringside_core::{Exchange, Kind, Message, NodeId, Note, Pulse, Status};
 use ringside_sim::trace::MessageRecord;
-use ringside_sim::{Act, NodeSnapshot, Recording, Slice, Snapshot, Trace, What};
+use ringside_sim::{Act, NodeSnapshot, Recording, Slice, Snapshot, Trace};
 
 /// The most messages that are searched for those that informed a node. That is enough, since only small clusters draw them.
 const SEARCHED: usize = 600;
@@ -212,9 +212,8 @@ pub(crate) fn only_gossip(recording: &Recording) -> Option<&Act> {
 pub(crate) fn first_fault(recording: &Recording) -> Option<u64> {
     only_gossip(recording).filter(|act| matches!(act, Act::Crash(_) | Act::Pause(_)))?;
     let trace = recording.trace();
-    let is_fault = |position: &u64| {
-        trace.event(*position).is_some_and(|event| !matches!(event.what, What::Act { act: Act::Note, .. }))
-    };
+    let is_fault =
+        |position: &u64| trace.event(*position).is_some_and(|event| !matches!(event.act(), Some(Act::Note)));
     Some(trace.act_positions().iter().copied().find(is_fault).unwrap_or(u64::MAX))
 }
 

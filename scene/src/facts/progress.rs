@@ -143,7 +143,7 @@ impl Progress {
 
     /// Updates the progress with one event of the run.
     fn record_event(&mut self, view: &View<'_>, op: &Op, event: &Event) {
-        if let What::Act { act, .. } = &event.what {
+        if let Some(act) = event.act() {
             self.crashed |= act.stops() == Some(self.coordinator);
         }
         if let What::Delivered(id) = event.what

@@ -6,7 +6,7 @@ use super::series::RequestKind;
 use super::succeeded;
 use crate::View;
 use ringside_core::Span;
-use ringside_sim::{Act, Op, What};
+use ringside_sim::{Act, Op};
 
 /// The request for a bar: in the row of one `kind` the slowest of that kind, and otherwise the [worst](worst). `None` if the bar has
 /// no such request that has ended.
@@ -39,7 +39,7 @@ pub(crate) fn since<'a>(view: &View<'a>, action: Option<(u64, &Act)>) -> Option<
 fn worst<'a>(view: &View<'a>, ops: impl DoubleEndedIterator<Item = &'a Op> + Clone) -> Option<&'a Op> {
     let ended = ops.filter(|op| op.end_by(view.position).is_some());
     let acts = view.trace().acts();
-    let changes = acts.filter(|(_, event)| matches!(event.what, What::Act { act: Act::Set(_), .. }));
+    let changes = acts.filter(|(_, event)| matches!(event.act(), Some(Act::Set(_))));
     let changes: Vec<u64> = changes.map(|(position, _)| position).collect();
     let has_steady_settings =
         |op: &&Op| !changes.iter().any(|change| op.start_at < *change && op.end_by(*change).is_none());

@@ -6,7 +6,7 @@ use crate::View;
 use ringside_core::NodeId;
 use ringside_core::order::sort;
 use ringside_sim::faults::FaultPeriod;
-use ringside_sim::{Act, LinkChange, NodeState, Recording, Setup, Trace, What};
+use ringside_sim::{Act, LinkChange, NodeState, Recording, Setup, Trace};
 use std::mem::discriminant;
 use std::ops::Range;
 
@@ -137,7 +137,7 @@ pub(crate) fn of_action(recording: &Recording, position: u64) -> Vec<Site> {
 }
 
 fn action(trace: &Trace, position: u64) -> Option<&Act> {
-    if let What::Act { act, .. } = &trace.event(position)?.what { Some(act) } else { None }
+    trace.event(position)?.act()
 }
 
 /// The unbroken run of actions around `position`, at its instant, from which `pick` takes something: their positions, and what it takes.

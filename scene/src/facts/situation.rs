@@ -9,7 +9,7 @@ use crate::View;
 use ringside_core::{Kind, Level, NodeId, Quorum, Span, Time};
 use ringside_sim::check::Staleness;
 use ringside_sim::faults::Fault;
-use ringside_sim::{Act, NodeState, Op, OpOutcome, Slice, What};
+use ringside_sim::{Act, NodeState, Op, OpOutcome, Slice};
 
 /// A failure that has no lasting cause is news for this long, which is the time to read about it.
 const RECENT_FAILURE: Span = Span::from_secs(2);
@@ -100,7 +100,7 @@ impl<'a> Situation<'a> {
 pub(crate) fn latest_action<'a>(view: &View<'a>) -> Option<(u64, &'a Act)> {
     let acts = view.trace().acts().take_while(|(position, _)| *position <= view.position);
     let changes = acts.filter_map(|(position, event)| {
-        let What::Act { act, .. } = &event.what else { return None };
+        let act = event.act()?;
         let is_of_clients =
             matches!(act, Act::Operation(_) | Act::Workload(_) | Act::StopWorkloads | Act::Note);
         (!is_of_clients).then_some((position, act))

@@ -5,7 +5,7 @@ use super::probe::is_probe;
 use crate::View;
 use ringside_core::{Kind, Message, NodeId, Note, Siblings};
 use ringside_sim::trace::Loss;
-use ringside_sim::{MessageRecord, Op, What};
+use ringside_sim::{MessageRecord, Op};
 
 /// The state of a node's response to a request, as the coordinator sees it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -174,7 +174,7 @@ impl Notes {
         for position in since..=view.position {
             let Some(event) = view.trace().event(position) else { break };
             event.notes.iter().for_each(|note| notes.record(op, note, position));
-            notes.is_over |= matches!(&event.what, What::Act { act, .. } if act.stops() == Some(coordinator));
+            notes.is_over |= matches!(event.act(), Some(act) if act.stops() == Some(coordinator));
             if notes.is_over {
                 break;
             }

@@ -4,7 +4,7 @@ use super::exchange::Exchange;
 use crate::View;
 use ringside_core::order::inserted;
 use ringside_core::{Key, NodeId};
-use ringside_sim::{Act, NodeSnapshot, What};
+use ringside_sim::{Act, NodeSnapshot};
 use std::collections::BTreeSet;
 
 /// A restart with an empty disk.
@@ -62,6 +62,6 @@ impl Regained {
 fn wipes<'a>(view: &View<'a>) -> impl Iterator<Item = (u64, NodeId)> + use<'a> {
     let position = view.position;
     view.trace().acts().take_while(move |(at, _)| *at <= position).filter_map(|(at, event)| {
-        if let What::Act { act: Act::Wipe(node), .. } = event.what { Some((at, node)) } else { None }
+        if let Some(&Act::Wipe(node)) = event.act() { Some((at, node)) } else { None }
     })
 }

@@ -7,7 +7,7 @@ use crate::views::StageView;
 use ringside_sim::challenge::Tunable;
 use ringside_sim::lesson::Spot;
 use ringside_sim::tuning::{Knob, Tune};
-use ringside_sim::{Act, Op, Recording, Setup, What};
+use ringside_sim::{Act, Op, Recording, Setup};
 
 /// The default view of a figure with these controls; `None` if `tune` is empty. It does not depend on the values chosen, so that
 /// the view stays the same while the reader changes them.
@@ -39,7 +39,7 @@ pub fn moment_to_tune(recording: &mut Recording, view: StageView) -> Spot {
     let subject = Story::of(recording).at(usual.position).subject;
     let is_routine = matches!(subject, Subject::Exchange(_))
         && view != StageView::MERKLE
-        && !trace.acts().any(|(_, event)| matches!(event.what, What::Act { act: Act::Repair(_), .. }));
+        && !trace.acts().any(|(_, event)| matches!(event.act(), Some(Act::Repair(_))));
     let requests = trace.requests().iter().filter(|op| !op.is_of_workload());
     let ended = requests.filter_map(|op| Some((op, op.end.as_ref()?)));
     let Some((last, end)) = ended.max_by_key(|(_, end)| end.position) else { return usual };

@@ -91,9 +91,8 @@ pub(crate) fn last_return(view: &View<'_>, node: NodeId) -> Option<Return> {
     let is_caught_up = |snapshot: &Snapshot| has_all(snapshot, node, &missed);
     let caught_up = (left == 0)
         .then(|| trace.time_of(first_caught_up(view.recording, back, view.position, is_caught_up)));
-    let healed = trace
-        .acts()
-        .any(|(position, event)| position == back && matches!(event.what, What::Act { act: Act::Heal, .. }));
+    let healed =
+        trace.acts().any(|(position, event)| position == back && matches!(event.act(), Some(Act::Heal)));
     Some(Return { at: trace.time_of(back), healed, missed: missed.len(), left, caught_up })
 }
 
@@ -105,7 +104,7 @@ fn came_back(view: &View<'_>, node: NodeId) -> Option<(u64, Vec<(Key, Siblings)>
         })
     };
     let brings_back = |(position, event): &(u64, &Event)| {
-        let What::Act { act, .. } = &event.what else { return false };
+        let Some(act) = event.act() else { return false };
         // A wipe and the restore of an old snapshot also restart a running node.
         let restarts = matches!(act, Act::Wipe(back) | Act::RestartOld(back) if *back == node);
         restarts || matches!(act, Act::Heal) || ends_one(*position)
@@ -143,7 +142,7 @@ pub fn words(view: &View<'_>, node: NodeId) -> Option<String> {
 pub fn news(view: &View<'_>) -> String {
     let Some(event) = view.trace().event(view.position) else { return String::new() };
     let before = view.position - 1;
-    if let What::Act { act, .. } = &event.what {
+    if let Some(act) = event.act() {
         if matches!(act, Act::Heal) {
             return after_heal(view);
         }

@@ -124,13 +124,15 @@ fn beginning(view: &View<'_>) -> Sentence {
 /// The sentences for an event. `view` must be at the position right after the event.
 fn of(view: &View<'_>, event: &Event) -> Sentence {
     match &event.what {
-        What::Act { act: Act::Operation(operation), request, .. } => {
+        What::Act { act, request, .. } if let Act::Operation(operation) = &**act => {
             requests::asked(view, event, operation, *request)
         }
-        What::Act {
-            act: act @ (Act::Join(_) | Act::Leave(_) | Act::Abort(_) | Act::Replace { .. } | Act::Remove(_)),
-            ..
-        } => members::action(view, event, act),
+        What::Act { act, .. }
+            if let Act::Join(_) | Act::Leave(_) | Act::Abort(_) | Act::Replace { .. } | Act::Remove(_) =
+                &**act =>
+        {
+            members::action(view, event, act)
+        }
         What::Act { act, .. } => actions::action(view, act),
         What::Asked(operation, request) => requests::asked(view, event, operation, Some(*request)),
         What::Delivered(id) => {

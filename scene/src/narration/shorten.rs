@@ -2,7 +2,7 @@
 
 use super::text::cells;
 use ringside_sim::trace::OpKind;
-use ringside_sim::{Act, Event, Trace, What, Workload};
+use ringside_sim::{Act, Event, Trace, Workload};
 use std::ops::Range;
 
 /// A shortened value must stay distinct from the values of this many of the run's latest requests.
@@ -28,7 +28,7 @@ pub(crate) fn value(trace: &Trace, value: &str, most: usize) -> String {
 
 /// The short form of a value that a workload has written. In a run without a workload, such a value is a user's own text.
 pub(crate) fn of_workload(trace: &Trace, value: &str) -> Option<String> {
-    let starts_workload = |event: &Event| matches!(event.what, What::Act { act: Act::Workload(_), .. });
+    let starts_workload = |event: &Event| matches!(event.act(), Some(Act::Workload(_)));
     Workload::short_value(value).filter(|_| trace.events().iter().any(starts_workload))
 }
 

@@ -75,12 +75,17 @@ impl Topic {
     fn of(trace: &Trace, event: &Event) -> Self {
         match &event.what {
             What::Asked(..) | What::Took(..) | What::GaveUp(_) => Self::Requests,
-            What::Act { act: Act::Operation(_), .. } => Self::Requests,
-            What::Act {
-                act: Act::Join(_) | Act::Leave(_) | Act::Abort(_) | Act::Replace { .. } | Act::Remove(_),
-                ..
-            } => Self::Members,
-            What::Act { act: Act::Repair(_), .. } => Self::Repairs,
+            What::Act { act, .. } if let Act::Operation(_) = &**act => Self::Requests,
+            What::Act { act, .. }
+                if let Act::Join(_)
+                | Act::Leave(_)
+                | Act::Abort(_)
+                | Act::Replace { .. }
+                | Act::Remove(_) = &**act =>
+            {
+                Self::Members
+            }
+            What::Act { act, .. } if let Act::Repair(_) = &**act => Self::Repairs,
             What::Act { .. } => Self::Faults,
             What::Delivered(id) | What::Waits(id) | What::Lost(id, _) => {
                 Self::of_messages(trace.message(*id).envelope.message.kind())
@@ -133,8 +138,8 @@ fn concerns(trace: &Trace, event: &Event, node: NodeId) -> bool {
     let via = |request: &RequestId| trace.op(*request).is_some_and(|op| op.via == node);
     match &event.what {
         // A partition concerns the nodes that it does not name, too.
-        What::Act { act: Act::Partition(_), .. } => true,
-        What::Act { act: Act::ToMessage { message, .. }, .. } => {
+        What::Act { act, .. } if let Act::Partition(_) = &**act => true,
+        What::Act { act, .. } if let Act::ToMessage { message, .. } = &**act => {
             let envelope = trace.messages().get(message.0 as usize).map(|record| &record.envelope);
             envelope.is_some_and(|envelope| envelope.from == node || envelope.to == node)
         }
@@ -157,7 +162,8 @@ fn concerns(trace: &Trace, event: &Event, node: NodeId) -> bool {
 fn is_about(trace: &Trace, event: &Event, key: &Key) -> bool {
     let asks = |request: RequestId| trace.op(request).is_some_and(|op| op.key == *key);
     let itself = match &event.what {
-        What::Act { act: Act::Operation(operation), .. } | What::Asked(operation, _) => operation.key == *key,
+        What::Act { act, .. } if let Act::Operation(operation) = &**act => operation.key == *key,
+        What::Asked(operation, _) => operation.key == *key,
         What::Act { .. } => false,
         What::Delivered(id) | What::Waits(id) | What::Lost(id, _) => {
             let message = &trace.message(*id).envelope.message;

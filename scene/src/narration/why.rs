@@ -9,7 +9,7 @@ mod tests;
 
 use crate::View;
 use crate::narration::narrate;
-use ringside_sim::{Act, Judgement, MessageRecord, Op, What};
+use ringside_sim::{Act, Judgement, MessageRecord, Op};
 
 /// The most sentences in one explanation.
 pub(crate) const MOST: usize = 8;
@@ -83,7 +83,7 @@ fn aside(view: &View<'_>, position: u64) -> String {
 /// The position right after the latest action before `position` for which `is` holds.
 fn latest_action(view: &View<'_>, position: u64, is: impl Fn(&Act) -> bool) -> Option<u64> {
     let mut done = view.trace().acts().filter(|(at, _)| *at <= position);
-    let (at, _) = done.rfind(|(_, event)| matches!(&event.what, What::Act { act, .. } if is(act)))?;
+    let (at, _) = done.rfind(|(_, event)| matches!(event.act(), Some(act) if is(act)))?;
     Some(at)
 }
 

@@ -2,7 +2,7 @@
 //! pixel wide.
 
 use super::waypoints::Waypoint;
-use super::{Beat, Performed, Story, Subject, action_at, answers};
+use super::{Beat, Performed, Story, Subject, answers};
 use crate::facts::answer::Flaw;
 use crate::facts::delivery;
 use crate::facts::load::Schedule;
@@ -256,7 +256,7 @@ pub(crate) fn request_chapter(trace: &Trace, op: &Op, flaw: Option<Flaw>) -> Cha
 pub(crate) fn labels(recording: &Recording, positions: impl Iterator<Item = u64>) -> String {
     /// The most actions that a label names. With more, it names the first and counts the rest.
     const NAMED: usize = 3;
-    let acts = positions.filter_map(|position| Some((position, action_at(recording.trace(), position)?)));
+    let acts = positions.filter_map(|position| Some((position, recording.trace().act_at(position)?)));
     let named = acts
         .enumerate()
         .filter(|(at, (_, act))| *at == 0 || !matches!(act, Act::ToMessage { .. } | Act::Note));
@@ -324,7 +324,7 @@ pub(crate) fn label(recording: &Recording, act: &Act) -> String {
 }
 
 fn action<'a>(recording: &'a Recording, beat: &Beat) -> Option<&'a Act> {
-    action_at(recording.trace(), beat.position)
+    recording.trace().act_at(beat.position)
 }
 
 /// Whether a beat belongs to a get's read repair: its subject is a get that repairs a replica and was answered earlier.

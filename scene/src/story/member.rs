@@ -5,7 +5,7 @@ use crate::facts::actions;
 use crate::facts::news::{self, News};
 use crate::facts::swap::Swap;
 use ringside_core::{NodeId, Note};
-use ringside_sim::{Act, MessageRecord, Recording, Trace, What};
+use ringside_sim::{Act, MessageRecord, Recording, Trace};
 
 /// How many of the latest messages are searched for those in flight.
 const IN_FLIGHT: usize = 64;
@@ -43,7 +43,7 @@ impl Member {
     fn of(trace: &Trace, beat: &Beat) -> Option<Self> {
         let event = trace.event(beat.position)?;
         let noted = |wanted: fn(&Note) -> bool| event.notes.iter().any(wanted);
-        let act = if let What::Act { act, .. } = &event.what { Some(act) } else { None };
+        let act = event.act();
         if let Subject::Suspicion(node) = beat.subject {
             return (!beat.awaits_suspicion(trace)).then_some(Self { node, news: None });
         }

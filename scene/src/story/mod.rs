@@ -429,12 +429,6 @@ impl Subject {
     }
 }
 
-/// The action of the event that leads to a position; `None` if that event is not an action.
-fn action_at(trace: &Trace, position: u64) -> Option<&Act> {
-    let What::Act { act, .. } = &trace.event(position)?.what else { return None };
-    Some(act)
-}
-
 /// The message that an event delivers, delays or loses.
 fn message_of(event: &Event) -> Option<MessageId> {
     if let What::Delivered(id) | What::Lost(id, _) | What::Waits(id) = event.what { Some(id) } else { None }

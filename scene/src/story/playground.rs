@@ -2,7 +2,7 @@
 //! and from there a visitor can return to the action's first step.
 
 use super::waypoints::NEAR;
-use super::{Experiment, Performed, Story, Subject, Waypoint, action_at};
+use super::{Experiment, Performed, Story, Subject, Waypoint};
 use ringside_core::Kind;
 use ringside_sim::lesson::Spot;
 use ringside_sim::{Act, Op, Recording};
@@ -16,7 +16,7 @@ impl Story {
         let trace = recording.trace();
         let (before, after) = self.around(position);
         let near = before.iter().rev().take(NEAR).chain(after.iter().take(NEAR));
-        let actions = near.filter(|beat| beat.position > since && action_at(trace, beat.position).is_some());
+        let actions = near.filter(|beat| beat.position > since && trace.act_at(beat.position).is_some());
         let rests =
             actions.filter_map(|beat| match (experiment_at(recording, beat.position), beat.subject) {
                 (Some(experiment), _) => experiment.is_one_action().then_some(experiment.ends),
@@ -72,12 +72,12 @@ impl Story {
             .iter()
             .rev()
             .take(NEAR)
-            .find_map(|it| Some((it, action_at(trace, it.position).filter(|act| **act != Act::Note)?)))?;
+            .find_map(|it| Some((it, trace.act_at(it.position).filter(|act| **act != Act::Note)?)))?;
         let shown = beats.last()?;
         let is_own = recording.own_acts().iter().any(|placed| placed.after + 1 == begun.position)
             && experiment_at(recording, begun.position).is_none_or(|it| it.is_one_action());
         let goes_on = next.map(|next| self.at(next.begun())).is_some_and(|next| {
-            let is_action = next != *shown && action_at(trace, next.position).is_some();
+            let is_action = next != *shown && trace.act_at(next.position).is_some();
             !is_action && discriminant(&next.subject) == discriminant(&shown.subject)
         });
         let start = Waypoint::at(Spot { position: begun.position, at: trace.time_of(begun.position) });

@@ -120,6 +120,7 @@ impl Reader {
         let suspicion = self.suspicion(trace, event);
         let mut say = None;
         let subject = if let What::Act { step, act, request } = &event.what {
+            let act = &**act;
             say = step.filter(|step| self.has_caption(recording, *step));
             let completes_count = self.completes_count(recording);
             if *act != Act::Note && !completes_count {
@@ -147,7 +148,8 @@ impl Reader {
         self.is_change_interrupted = change != Some(subject) && !matches!(subject, Subject::Rebalance(_));
         self.awaits_handoff &= !matches!(subject, Subject::Handoff(_));
         let spreads = subject == Subject::Cluster
-            && matches!(event.what, What::Act { act: Act::Join(_) | Act::Leave(_), step: None, .. });
+            && matches!(event.what, What::Act { step: None, .. })
+            && matches!(event.act(), Some(Act::Join(_) | Act::Leave(_)));
         let watches =
             spreads || self.silent.as_ref().is_some_and(|(node, _)| subject == Subject::Suspicion(*node));
         let load = self.load(recording);

@@ -2,9 +2,7 @@
 
 use super::load::Load;
 use super::path::Phase;
-use super::{
-    Beat, Gesture, Performed, Presentation, Story, Subject, Waypoint, action_at, message_of, requests,
-};
+use super::{Beat, Gesture, Performed, Presentation, Story, Subject, Waypoint, message_of, requests};
 use crate::facts::client::is_outdated;
 use crate::facts::exchange::Exchange;
 use crate::facts::harm::Harm;
@@ -88,8 +86,7 @@ impl Story {
         let is_lesson_stop = stop_at(view).is_some();
         // At a lesson's stop the latest request is the subject: the text refers to it, and a question may depend on which nodes
         // took part. After a crash or partition it is not, since the request's arrows would seem to pass through that fault.
-        let cuts_off =
-            matches!(action_at(view.trace(), beat.position), Some(Act::Crash(_) | Act::Partition(_)));
+        let cuts_off = matches!(view.trace().act_at(beat.position), Some(Act::Crash(_) | Act::Partition(_)));
         let shows_latest = is_lesson_stop
             && (matches!(beat.subject, Subject::Request(_))
                 || view.selection.quiz && beat.subject == Subject::Cluster && !cuts_off);
@@ -336,7 +333,7 @@ impl<'a> Scene<'a> {
 
     /// The action of the beat's event, if that event is an action.
     pub(crate) fn action(&self) -> Option<&'a Act> {
-        action_at(self.view.trace(), self.beat.position)
+        self.view.trace().act_at(self.beat.position)
     }
 }
 

@@ -6,7 +6,7 @@ use crate::facts::updates::{self, Update};
 use crate::narration::text;
 use crate::narration::updates::joined;
 use ringside_core::{Key, NodeId, Note};
-use ringside_sim::{Act, Snapshot, What};
+use ringside_sim::{Act, Snapshot};
 
 /// Work that takes longer than a request, with the node that it concerns.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -75,10 +75,10 @@ fn has_dropped_hint(view: &View<'_>, since: u64, node: NodeId) -> bool {
 #[expect(clippy::wildcard_enum_match_arm, reason = "the playground has no other membership changes")]
 fn change(view: &View<'_>, earlier: &Snapshot) -> Option<Finished> {
     let acts = view.trace().acts().take_while(|(position, _)| *position <= view.position);
-    let changes = acts.filter_map(|(position, event)| match event.what {
-        What::Act { act: Act::Join(node), .. } => Some((position, node, Finished::Join(node))),
-        What::Act { act: Act::Leave(node), .. } => Some((position, node, Finished::Leave(node))),
-        What::Act { act: Act::Remove(node), .. } => Some((position, node, Finished::Removal(node))),
+    let changes = acts.filter_map(|(position, event)| match event.act() {
+        Some(&Act::Join(node)) => Some((position, node, Finished::Join(node))),
+        Some(&Act::Leave(node)) => Some((position, node, Finished::Leave(node))),
+        Some(&Act::Remove(node)) => Some((position, node, Finished::Removal(node))),
         _ => None,
     });
     let (position, node, change) = changes.last()?;

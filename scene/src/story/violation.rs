@@ -6,7 +6,7 @@ use crate::facts::load::workloads;
 use crate::facts::{answer, filler};
 use crate::narration::first_change;
 use ringside_core::{NodeId, RequestId};
-use ringside_sim::{Act, Claim, Expected, Judgement, Op, Recording, Verdict, What};
+use ringside_sim::{Act, Claim, Expected, Judgement, Op, Recording, Verdict};
 
 /// The longest run, in events, that is searched for a violation. The search runs the checkers many times.
 const MAX_EVENTS: u64 = 20_000;
@@ -46,7 +46,7 @@ pub(super) fn most_counted_events(recording: &Recording) -> u64 {
 /// The position of the last answer to all workloads of a story; `None` if the run has not got that far by `limit`.
 pub(super) fn end_of_workloads(recording: &Recording, limit: u64) -> Option<u64> {
     let acts = recording.trace().acts().take_while(|(position, _)| *position <= limit);
-    let begun = acts.filter(|(_, it)| matches!(it.what, What::Act { act: Act::Workload(_), .. })).count();
+    let begun = acts.filter(|(_, it)| matches!(it.act(), Some(Act::Workload(_)))).count();
     recording.load_period(limit)?.ends.filter(|end| *end <= limit && begun >= workloads(recording).count())
 }
 

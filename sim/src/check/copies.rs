@@ -108,7 +108,7 @@ impl<'a> Copies<'a> {
         let mut hints = evidence.trace.hints().iter().peekable();
         for (position, event) in (1..).zip(evidence.trace.events().iter().take(happened)) {
             copies.position = position;
-            if let What::Act { act, .. } = &event.what {
+            if let Some(act) = event.act() {
                 copies.act(act, event.at);
             }
             copies.follow(position, event);

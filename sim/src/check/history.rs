@@ -46,7 +46,7 @@ pub(super) struct Superseded {
 }
 
 /// The writes that a get must not miss, indexed so that a missed one is found without checking each.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Dues {
     by_write: BTreeMap<WriteId, DueEntry>,
     /// Replaces `by_write` under last-write-wins. Keyed by the position at which the write was acknowledged.
@@ -300,6 +300,14 @@ impl<'a> History<'a> {
         }
         let seen = self.superseded_by(answer()).seen;
         seen.outside(&dues.by_write).filter_map(|mut dues| dues.find_map(missed)).min_by_key(|due| due.since)
+    }
+}
+
+impl Dues {
+    /// Removes the writes that became due after a position.
+    pub(super) fn forget_after(&mut self, position: u64) {
+        self.by_write.retain(|_, due| due.since <= position);
+        self.by_end.retain(|_, due| due.since <= position);
     }
 }
 

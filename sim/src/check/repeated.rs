@@ -6,7 +6,7 @@ use super::Evidence;
 use super::noted::noted;
 use super::settings::loses_disk;
 use crate::history::causality::{WriteId, Writes};
-use crate::history::trace::{Op, Trace, What};
+use crate::history::trace::{Op, Trace};
 use ringside_core::{Key, NodeId, Note};
 
 /// A second or later version that a coordinator made for a single put or delete.
@@ -47,7 +47,9 @@ impl<'a> Repeated<'a> {
     pub(super) fn excuse(&self, evidence: Evidence<'_>) -> Option<String> {
         let Evidence { setup, trace, .. } = evidence;
         let mut earlier = trace.acts().take_while(|(position, _)| *position < self.position);
-        earlier.find(|(_, event)| matches!(&event.what, What::Act { act, .. } if loses_disk(setup, act) == Some(self.node)))?;
+        earlier.find(
+            |(_, event)| matches!(event.act(), Some(act) if loses_disk(setup, act) == Some(self.node)),
+        )?;
         let node = setup.name(self.node);
         let at = trace.time_of(self.position);
         Some(format!("{node} had lost its record of {}, and wrote it again at {at}", self.op.id))

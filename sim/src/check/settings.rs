@@ -1,7 +1,7 @@
 //! The configurations that a run's requests may have run under, and the actions that make a disk lose data.
 
 use super::noted::noted;
-use crate::history::trace::{Trace, What};
+use crate::history::trace::Trace;
 use crate::model::act::Act;
 use crate::model::setup::Setup;
 use crate::recording::Recording;
@@ -14,7 +14,7 @@ pub(super) fn configs(setup: &Setup, trace: &Trace, position: u64) -> Vec<Config
     let before_first_request = before_first_request(setup, trace).min(position);
     let mut configs = vec![setup.config.clone()];
     for (at, event) in trace.acts().take_while(|(at, _)| *at <= position) {
-        if let (What::Act { act: Act::Set(change), .. }, Some(config)) = (&event.what, configs.last()) {
+        if let (Some(Act::Set(change)), Some(config)) = (event.act(), configs.last()) {
             let changed = change.apply(config);
             if at <= before_first_request {
                 configs.clear();
@@ -32,7 +32,7 @@ pub(super) fn before_first_request(setup: &Setup, trace: &Trace) -> u64 {
     let before = first.start_at.saturating_sub(1);
     let mut n = setup.config.n;
     for (_, event) in trace.acts().take_while(|(at, _)| *at <= before) {
-        if let What::Act { act: Act::Set(change), .. } = &event.what {
+        if let Some(Act::Set(change)) = event.act() {
             n = change.n.unwrap_or(n);
         }
     }
@@ -47,7 +47,7 @@ pub(super) fn before_first_request(setup: &Setup, trace: &Trace) -> u64 {
 /// The actions of a run that may make a disk lose data, each as its position and the affected node.
 pub fn lost_disks(run: &Recording) -> impl Iterator<Item = (u64, NodeId)> {
     run.trace().acts().filter_map(|(position, event)| {
-        let What::Act { act, .. } = &event.what else { return None };
+        let act = event.act()?;
         Some((position, loses_disk(run.setup(), act)?))
     })
 }

@@ -222,7 +222,7 @@ impl Story {
 
     /// This is done in event number `at`.
     pub(super) fn act(&mut self, at: u64, act: Act) {
-        self.event(at).what = What::Act { step: None, act, request: None };
+        self.event(at).what = What::Act { step: None, act: Box::new(act), request: None };
         self.trace.records().acts.push(at);
         self.trace.records().acts.sort_unstable();
     }
@@ -235,7 +235,7 @@ impl Story {
     fn event(&mut self, position: u64) -> &mut Event {
         while (self.trace.events().len() as u64) < position {
             let at = Time::from_micros((self.trace.events().len() as u64 + 1) * 1_000);
-            let what = What::Act { step: None, act: Act::Note, request: None };
+            let what = What::Act { step: None, act: Box::new(Act::Note), request: None };
             self.trace.records().events.push(Event {
                 at,
                 what,

@@ -13,7 +13,7 @@ use super::staleness::EndedRequest;
 use super::{Evidence, convergence, levels, no_resurrection, timestamps};
 use crate::check::guarantee::{Guarantee, Risk, Settings, Threat};
 use crate::history::snapshot::{NodeSnapshot, Snapshot};
-use crate::history::trace::{HintFact, Op, What};
+use crate::history::trace::{HintFact, Op};
 use crate::model::act::Act;
 use crate::model::claim::Claim;
 use crate::model::references::OpOutcome;
@@ -318,7 +318,7 @@ fn actions(evidence: Evidence<'_>) -> impl Iterator<Item = (u64, &Act)> {
     let events = evidence.trace.acts().take_while(move |(position, _)| *position <= evidence.position);
     events.filter_map(
         |(position, event)| {
-            if let What::Act { act, .. } = &event.what { Some((position, act)) } else { None }
+            if let Some(act) = event.act() { Some((position, act)) } else { None }
         },
     )
 }

@@ -3,7 +3,7 @@
 use super::history::{History, grouped};
 use super::words::name;
 use crate::history::staleness::Misorder;
-use crate::history::trace::{Op, Trace, What};
+use crate::history::trace::{Op, Trace};
 use crate::model::act::Act;
 use crate::support::clock::Clock;
 use ringside_core::order::by_number;
@@ -19,8 +19,7 @@ impl Clocks {
     pub(crate) fn of(trace: &Trace) -> Self {
         let mut clocks = Self::default();
         for (position, event) in trace.acts() {
-            let What::Act { act: act @ (Act::Skew { node, .. } | Act::Drift { node, .. }), .. } = &event.what
-            else {
+            let Some(act @ (Act::Skew { node, .. } | Act::Drift { node, .. })) = event.act() else {
                 continue;
             };
             let states = clocks.0.entry(*node).or_default();

@@ -7,6 +7,7 @@ mod buckets;
 mod cuts;
 mod ledger;
 mod losses;
+mod recent;
 mod resurrection;
 mod split;
 mod stale_copies;
@@ -17,6 +18,7 @@ mod usage;
 pub use buckets::{Latencies, LatencyBuckets};
 pub use losses::Losses;
 pub use split::SplitBrain;
+pub use stale_copies::CopySample;
 pub use usage::{Outcomes, Usage};
 
 use crate::history::trace::Op;
@@ -24,6 +26,7 @@ use crate::model::references::OpOutcome;
 use crate::recording::Recording;
 use crate::support::sorted::{Sorted, percentile};
 use ledger::{Ended, Ledger};
+use recent::{Count, Recent};
 use ringside_core::{Span, Time};
 use std::ops::Range;
 use std::sync::Arc;
@@ -79,9 +82,8 @@ impl Recording {
     #[must_use]
     pub fn traffic_between(&self, since: u64, position: u64) -> Arc<Traffic> {
         let position = position.min(self.len()).max(since);
-        self.derived().with(|recent: &mut Recent<Arc<Traffic>>| {
-            let known =
-                recent.take(|it| (it.since == since && it.position <= position).then_some(it.position));
+        self.derived(|recent: &mut Recent<Traffic>| {
+            let known = recent.take(|it| it.since == since && it.position <= position);
             let mut traffic =
                 known.unwrap_or_else(|| Arc::new(Traffic { since, position: since, ..Traffic::default() }));
             if traffic.position < position {
@@ -262,24 +264,8 @@ impl Counts {
     }
 }
 
-/// The latest counts, the oldest first. A page asks for a few positions in turn, and each count goes on from its own.
-#[derive(Default)]
-struct Recent<T>(Vec<T>);
-
-impl<T> Recent<T> {
-    const MOST: usize = 6;
-
-    /// Takes out the count that has got farthest, among those for which `usable` gives a position.
-    fn take(&mut self, usable: impl Fn(&T) -> Option<u64>) -> Option<T> {
-        let (_, index) =
-            self.0.iter().enumerate().filter_map(|(index, it)| Some((usable(it)?, index))).max()?;
-        Some(self.0.remove(index))
-    }
-
-    fn keep(&mut self, count: T) {
-        if self.0.len() == Self::MOST {
-            self.0.remove(0);
-        }
-        self.0.push(count);
+impl Count for Traffic {
+    fn position(&self) -> u64 {
+        self.position
     }
 }

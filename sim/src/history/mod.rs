@@ -2,7 +2,6 @@
 //! them.
 
 pub mod causality;
-pub(crate) mod copy_samples;
 pub mod faults;
 pub mod hints;
 pub(crate) mod links;

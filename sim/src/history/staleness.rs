@@ -1,8 +1,6 @@
-//! The causes of a stale read, and a run's cache of them. The checkers find them; see `check/staleness.rs`.
+//! The causes of a stale read. The checkers find them; see `check/staleness.rs`.
 
 use ringside_core::{NodeId, RequestId};
-use std::collections::BTreeMap;
-use std::sync::{Mutex, PoisonError};
 
 /// Why a get missed a write. Each `position` is the number of events up to and including the event that it refers to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -103,34 +101,4 @@ pub enum Misorder {
     Tie,
     /// The writes were concurrent, and the winner got the later timestamp.
     Concurrent,
-}
-
-/// A cache of a run's recent stale-read diagnoses, keyed by the write and the get. A diagnosis may search all events between its
-/// two requests, which is too slow to repeat for every frame.
-#[derive(Debug, Default)]
-pub(crate) struct Diagnoses(Box<Mutex<BTreeMap<[RequestId; 2], Option<Staleness>>>>);
-
-impl Diagnoses {
-    /// The capacity of the cache: more diagnoses than a view shows at once. A full cache is emptied.
-    const CAPACITY: usize = 64;
-
-    pub(crate) fn get(
-        &self,
-        requests: [RequestId; 2],
-        diagnose: impl FnOnce() -> Option<Staleness>,
-    ) -> Option<Staleness> {
-        // A panic cannot leave the map inconsistent, so a poisoned lock is safe to use.
-        let mut known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        if known.len() >= Self::CAPACITY && !known.contains_key(&requests) {
-            known.clear();
-        }
-        *known.entry(requests).or_insert_with(diagnose)
-    }
-}
-
-impl Clone for Diagnoses {
-    /// Returns an empty cache, since the cloned run may continue differently.
-    fn clone(&self) -> Self {
-        Self::default()
-    }
 }

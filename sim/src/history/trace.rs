@@ -26,6 +26,7 @@ use ringside_core::node::message::Unserved;
 use ringside_core::node::outbox::Answer;
 use ringside_core::{Dot, Envelope, Level, Message, NodeId, Note, RequestId, Time, Version, Wake};
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 /// One event. The position that it leads to is its index in [`Trace::events`] plus one.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -49,13 +50,13 @@ pub enum What {
     Act {
         /// The index of the step, from 0; `None` for a manual action.
         step: Option<u32>,
-        /// The action.
-        act: Act,
+        /// The action. It is boxed, since it is large and few events have one.
+        act: Box<Act>,
         /// The request that an operation became.
         request: Option<RequestId>,
     },
     /// A client of a workload sends this request.
-    Asked(Operation, RequestId),
+    Asked(Arc<Operation>, RequestId),
     /// A node processed a message: on arrival or, if the node was paused then, after it was resumed.
     Delivered(MessageId),
     /// A message arrived at a node that is paused, and waits there.
@@ -68,6 +69,14 @@ pub enum What {
     Woke(NodeId, Wake),
     /// A client stopped waiting, after twice the coordinator's timeout.
     GaveUp(RequestId),
+}
+
+impl Event {
+    /// The action, if the event is one.
+    #[must_use]
+    pub fn act(&self) -> Option<&Act> {
+        if let What::Act { act, .. } = &self.what { Some(act) } else { None }
+    }
 }
 
 /// A node's answer that it does not serve a key, because its ring differs from that of the node that asked.
@@ -212,7 +221,7 @@ impl Trace {
         op.level.unwrap_or_else(|| {
             let mut config = setup.config.clone();
             for (_, event) in self.acts().take_while(|(position, _)| *position <= op.start_at) {
-                if let What::Act { act: Act::Set(change), .. } = &event.what {
+                if let Some(Act::Set(change)) = event.act() {
                     config = change.apply(&config);
                 }
             }
@@ -239,6 +248,12 @@ impl Trace {
     #[must_use]
     pub fn event(&self, position: u64) -> Option<&Event> {
         self.events.get(position.checked_sub(1)?)
+    }
+
+    /// The action that leads to a position; `None` if that event is no action.
+    #[must_use]
+    pub fn act_at(&self, position: u64) -> Option<&Act> {
+        self.event(position)?.act()
     }
 
     /// The events that lead from one position to another, as far as the trace has them.

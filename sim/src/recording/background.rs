@@ -1,6 +1,6 @@
 //! An index of the messages of the cluster's background work, which are few among those of a workload.
 
-use super::Recording;
+use super::{Derivation, Recording};
 use crate::model::references::MessageId;
 use ringside_core::{Kind, Time};
 use std::collections::BTreeMap;
@@ -8,12 +8,22 @@ use std::ops::Range;
 
 const KINDS: [Kind; 5] = [Kind::Repair, Kind::Hint, Kind::Merkle, Kind::Transfer, Kind::Gossip];
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 struct Index {
     /// The messages of each kind, in the order of sending.
     kinds: BTreeMap<Kind, Vec<MessageId>>,
     /// The number of messages that have been read.
     read: u32,
+}
+
+impl Derivation for Index {
+    fn rewind(&mut self, branch: &Recording, position: u64) {
+        let sent = branch.trace().messages().partition_point(|message| message.sent_at <= position);
+        self.read = self.read.min(u32::try_from(sent).expect("messages are numbered by 32 bits"));
+        for ids in self.kinds.values_mut() {
+            ids.truncate(ids.partition_point(|id| id.0 < self.read));
+        }
+    }
 }
 
 impl Recording {
@@ -22,7 +32,7 @@ impl Recording {
     #[must_use]
     pub fn background_messages(&self, kind: Kind, times: Range<Time>, most: usize) -> Vec<MessageId> {
         let trace = self.trace();
-        self.derived.with(|index: &mut Index| {
+        self.derived(|index: &mut Index| {
             for message in trace.messages().range(index.read as usize..) {
                 let kind = message.envelope.message.kind();
                 if KINDS.contains(&kind) {

@@ -1,11 +1,9 @@
 //! Branches: runs of the same scenario with a manual action added or removed.
 
+use super::derived::Derived;
 use super::room::Room;
 use super::{Placed, Recording};
-use crate::history::copy_samples::CopySamples;
-use crate::history::staleness::Diagnoses;
 use crate::model::act::Act;
-use crate::support::derived::Derived;
 use crate::world::World;
 use ringside_core::Time;
 use std::sync::Arc;
@@ -65,9 +63,8 @@ impl Recording {
             .collect();
         recording.scripted = self.acts[..self.scripted].partition_point(|placed| placed.after < same);
         recording.repeated = self.repeated;
-        let samples = self.derived.with(|samples: &mut CopySamples| samples.until(same));
-        recording.derived.with(|inherited: &mut CopySamples| *inherited = samples);
         recording.run_on(position.saturating_sub(recording.len()));
+        recording.derived = self.derived.until(same.min(recording.len()));
         recording
     }
 
@@ -76,7 +73,8 @@ impl Recording {
     /// earlier.
     fn resume_from_checkpoint(&self, acts: &[Placed], same: u64) -> Option<Self> {
         let checkpoints = &self.checkpoints[..self.checkpoints_until(same)];
-        let head = &checkpoints.last()?.world;
+        let mut head = World::clone(&checkpoints.last()?.world);
+        head.add_machines_of(&self.head);
         let replays = acts.iter().any(|placed| matches!(placed.act, Act::Replay { .. }));
         if replays && !head.remembers_messages() {
             return None;
@@ -91,14 +89,13 @@ impl Recording {
             repeated: super::Repeated::default(),
             done: acts.partition_point(|placed| placed.after < head.position()),
             trace: self.trace.until(head.position()),
-            faults: self.faults.until(head),
+            faults: self.faults.until(&head),
             checkpoints: checkpoints.to_vec(),
             every: self.every,
             room: Room { most: self.room.most, ..checkpoints.last()?.room },
-            head: World::clone(head),
+            head,
             finished: false,
             close_up: None,
-            diagnoses: Diagnoses::default(),
             derived: Derived::default(),
         };
         (recording.head.now() <= recording.end_at()).then_some(recording)

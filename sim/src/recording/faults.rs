@@ -2,9 +2,11 @@
 
 use super::Recording;
 use crate::history::faults::{Fault, FaultPeriod, Faults, LinkFault, Roster};
+use crate::history::links::Links;
 use crate::history::trace::{Event, MessageRecord, Trace, What};
 use crate::model::act::{Act, Matcher};
 use crate::model::lesson::Spot;
+use crate::model::setup::Setup;
 use crate::world::World;
 use ringside_core::node::membership::Stamp;
 use ringside_core::node::plan::Rank;
@@ -73,6 +75,22 @@ impl FaultLog {
         log
     }
 
+    /// Puts the further machines of `setup` on the side of each partition that has the nodes which it does not name. `None` if an action
+    /// for a partition has begun no period, since it might have with them.
+    pub(super) fn add_machines(&mut self, setup: &Setup, trace: &Trace) -> Option<()> {
+        for (position, event) in trace.acts() {
+            let Some(Act::Partition(groups)) = event.act() else { continue };
+            let is_its = |period: &&mut FaultPeriod| {
+                period.from.position == position && matches!(period.fault, Fault::Partition(_))
+            };
+            let mut links = Links::default();
+            links.partition(groups);
+            self.timeline.periods.iter_mut().find(is_its)?.fault =
+                Fault::Partition(links.sides(setup.nodes()));
+        }
+        Some(())
+    }
+
     /// Records what the last event of `trace` has changed. `world` is the state after that event.
     pub(super) fn observe(&mut self, world: &World, trace: &Trace) {
         let Some(event) = trace.events().last() else { return };
@@ -83,10 +101,10 @@ impl FaultLog {
             return;
         };
         // A step between two datacenters is an action for each of thousands of links.
-        if let Act::Link(change) = act {
+        if let Act::Link(change) = &**act {
             return self.refresh_link(world, change.from, change.to);
         }
-        if matches!(act, Act::Heal | Act::Network(_)) {
+        if matches!(**act, Act::Heal | Act::Network(_)) {
             let open: Vec<Slot> = self.open.range(Slot::FIRST_LINK..).map(|(slot, _)| *slot).collect();
             self.replace(&open, &world.faults_of_links(), world);
         }

@@ -1,6 +1,6 @@
 //! The periods in which a run is under load: from the start of a workload until its last request has ended.
 
-use super::Recording;
+use super::{Derivation, Recording};
 use crate::history::trace::{Op, Trace, What};
 use crate::model::act::Act;
 
@@ -28,7 +28,7 @@ impl Recording {
         if self.close_up.is_some() {
             return None;
         }
-        self.derived.with(|periods: &mut Periods| {
+        self.derived(|periods: &mut Periods| {
             periods.read(&self.trace);
             periods.found[..periods.found.partition_point(|it| it.begins <= position)].last().copied()
         })
@@ -41,30 +41,54 @@ impl Recording {
     }
 }
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 struct Periods {
     found: Vec<LoadPeriod>,
     /// The number of events that have been read.
     position: u64,
     /// The number of requests that the running workloads have yet to send.
     unsent: u64,
+    /// The position after each action that has been read, with the value of `unsent` there.
+    unsent_after_actions: Vec<(u64, u64)>,
     /// The number of the run's first operations of which none is a workload's pending request.
     settled: usize,
+}
+
+impl Derivation for Periods {
+    fn rewind(&mut self, branch: &Recording, position: u64) {
+        if self.position <= position {
+            return;
+        }
+        self.position = position;
+        self.found.retain(|period| period.begins <= position);
+        if let Some(period) = self.found.last_mut() {
+            period.ends.take_if(|end| *end > position);
+        }
+        self.unsent_after_actions.retain(|(action, _)| *action <= position);
+        // All requests since the last action are those of workloads.
+        let (action, unsent) = self.unsent_after_actions.last().copied().unwrap_or_default();
+        let begun = |position| branch.trace().ops().partition_point(|op| op.start_at <= position);
+        self.unsent = unsent - (begun(position) - begun(action)) as u64;
+        self.settled = 0;
+    }
 }
 
 impl Periods {
     fn read(&mut self, trace: &Trace) {
         while let Some(event) = trace.event(self.position + 1) {
             self.position += 1;
-            if let What::Act { act: Act::Workload(load), .. } = &event.what {
+            if let Some(Act::Workload(load)) = event.act() {
                 self.unsent += load.operations();
                 if !self.is_open() {
                     self.found.push(LoadPeriod { begins: self.position, ends: None });
                 }
-            } else if let What::Act { act: Act::StopWorkloads, .. } = event.what {
+            } else if let Some(Act::StopWorkloads) = event.act() {
                 self.unsent = 0;
             } else if let What::Asked(..) = event.what {
                 self.unsent -= 1;
+            }
+            if event.act().is_some() {
+                self.unsent_after_actions.push((self.position, self.unsent));
             }
             if self.unsent == 0
                 && self.is_open()

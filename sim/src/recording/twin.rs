@@ -96,7 +96,7 @@ impl Recording {
         let mut pending: Vec<&Op> = Vec::new();
         let mut is_in_script = true;
         for (position, event) in self.trace.acts().filter(repeats) {
-            let What::Act { act, .. } = &event.what else { continue };
+            let Some(act) = event.act() else { continue };
             match versus.exception_at(position) {
                 Some(exception) => twin.repeat_within(exception, self, position, act, &mut pending)?,
                 None => twin.repeat(self, position, versus.overriding(act), &mut pending)?,
@@ -138,7 +138,7 @@ impl Recording {
                 Some(step) => twin.await_step(*step, event.at)?,
                 None if keeps(position, act) => {
                     twin.await_effects(self.go(&mut then, position - 1))?;
-                    twin.repeat(self, position, act.clone(), &mut pending).map(|()| true)?
+                    twin.repeat(self, position, Act::clone(act), &mut pending).map(|()| true)?
                 }
                 None => false,
             };
@@ -155,7 +155,7 @@ impl Recording {
         };
         let follows = match step.and_then(|step| self.scenario().steps.get(step as usize)) {
             Some(step) => !matches!(step.when, When::At(_)),
-            None => matches!(act, Act::Operation(_)),
+            None => matches!(**act, Act::Operation(_)),
         };
         follows || !self.is_under_load(position - 1)
     }
@@ -389,9 +389,8 @@ impl Twin {
     /// them to end in this run too. Exchanges take longer where they find a difference.
     fn await_repair(&mut self, original: &Recording, position: u64) -> Result<(), TwinError> {
         let Some(&(repair, own)) = self.actions.last() else { return Ok(()) };
-        let is_repair = |(at, event): (u64, &Event)| {
-            at == repair && matches!(event.what, What::Act { act: Act::Repair(_), .. })
-        };
+        let is_repair =
+            |(at, event): (u64, &Event)| at == repair && matches!(event.act(), Some(Act::Repair(_)));
         if !original.trace.acts().any(is_repair) {
             return Ok(());
         }

@@ -3,7 +3,6 @@
 
 pub(crate) mod clock;
 pub mod delay;
-pub(crate) mod derived;
 pub(crate) mod growing;
 pub(crate) mod lists;
 pub mod names;

@@ -18,7 +18,7 @@ use std::sync::Arc;
 impl World {
     pub(super) fn perform(&mut self, act: Act, step: Option<u32>, log: Option<&mut Trace>) {
         let request = matches!(act, Act::Operation(_)).then_some(RequestId(self.requests));
-        let mut draft = Draft::new(self.now, What::Act { step, act: act.clone(), request }, log);
+        let mut draft = Draft::new(self.now, What::Act { step, act: Box::new(act.clone()), request }, log);
         let machine = machine_of(&act).map(|node| (node, self.hosts[node.index()].disk().hints.clone()));
         let plan = machine.as_ref().map(|_| Arc::clone(self.plan()));
         if let Some(step) = step {
@@ -202,6 +202,7 @@ impl World {
         let clock = host.clock;
         *host = Host::start(start, &self.config, &self.founders, disk);
         host.clock = clock;
+        host.place_joiners(&self.founders);
         host.plan(&mut self.wakes, id, self.now);
     }
 }

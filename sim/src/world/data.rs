@@ -64,8 +64,8 @@ fn put(id: &str, key: &Key, value: &Value, via: NodeId) -> Arc<Operation> {
     Arc::new(Operation { id: id.to_owned(), client: LOADER.to_owned(), via, key: key.clone(), kind })
 }
 
-const fn draft(trace: &mut Trace) -> Draft<'_> {
-    Draft::new(Time::ZERO, What::Act { step: None, act: Act::Note, request: None }, Some(trace))
+fn draft(trace: &mut Trace) -> Draft<'_> {
+    Draft::new(Time::ZERO, What::Act { step: None, act: Box::new(Act::Note), request: None }, Some(trace))
 }
 
 impl World {

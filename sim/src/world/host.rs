@@ -78,6 +78,13 @@ impl Host {
         Self { node: Some(node), disk, started_on, actor, used: true, ..Self::new(start.id) }
     }
 
+    /// Tells the node where the tokens of later machines lie. The ring on its disk may be older than those machines.
+    pub(crate) fn place_joiners(&mut self, founders: &Founders) {
+        if let Some(node) = &mut self.node {
+            node.place_joiners(founders.ring().options());
+        }
+    }
+
     /// What is on the disk, whether the node is up or down.
     pub(crate) fn disk(&self) -> &Disk {
         self.node.as_ref().map_or(&self.disk, Node::disk)

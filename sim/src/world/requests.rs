@@ -84,7 +84,7 @@ impl World {
         let targets = self.targets.take().unwrap_or_else(|| Arc::new(self.find_targets()));
         let operation = Arc::new(self.loads[load as usize].draw(&targets));
         self.targets = Some(targets);
-        let what = What::Asked(Operation::clone(&operation), RequestId(self.requests));
+        let what = What::Asked(Arc::clone(&operation), RequestId(self.requests));
         let mut draft = Draft::new(self.now, what, log);
         self.invoke(&operation, Origin::Workload, &mut draft);
         self.finish(draft);

@@ -3,7 +3,7 @@
 use ringside_core::{Key, NodeId, Note, Siblings, Versions};
 use ringside_sim::check::{Judgement, Staleness};
 use ringside_sim::trace::OpKind;
-use ringside_sim::{Act, Claim, Op, OpOutcome, Recording, Snapshot, What};
+use ringside_sim::{Act, Claim, Op, OpOutcome, Recording, Snapshot};
 
 pub(super) struct Facts<'a> {
     pub(super) run: &'a Recording,
@@ -64,9 +64,7 @@ impl<'a> Facts<'a> {
 
     pub(super) fn acts(&self) -> impl Iterator<Item = (u64, &'a Act)> + use<'a> {
         let events = self.run.trace().acts();
-        events.filter_map(
-            |(at, event)| if let What::Act { act, .. } = &event.what { Some((at, act)) } else { None },
-        )
+        events.filter_map(|(at, event)| if let Some(act) = event.act() { Some((at, act)) } else { None })
     }
 
     /// The writes whose versions these are.

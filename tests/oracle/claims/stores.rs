@@ -76,11 +76,11 @@ fn disks<'a>(facts: &Facts<'a>) -> Vec<Disk<'a>> {
         events.filter(|(_, it)| matches!(it.what, What::Act { .. }) || !it.notes.iter().all(is_routine))
     {
         let after = facts.run.snapshot_from(&mut cursor, at);
-        match event.what {
-            What::Act { act: Act::Crash(node), .. } if setup.sync.is_some() => {
+        match event.act() {
+            Some(&Act::Crash(node)) if setup.sync.is_some() => {
                 disks[node.index()] = fresh(&after, node);
             }
-            What::Act { act: Act::RestartOld(node), .. } => {
+            Some(&Act::RestartOld(node)) => {
                 disks[node.index()] = started_on[node.index()].clone();
             }
             _ => {}

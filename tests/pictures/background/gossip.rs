@@ -4,7 +4,7 @@
 use ringside_core::{Detector, Exchange, Kind, Message, NodeId, Pulse, Span, Status};
 use ringside_sim::scenario::span;
 use ringside_sim::snapshot::Belief;
-use ringside_sim::{Act, NodeState, What};
+use ringside_sim::{Act, NodeState};
 
 use super::{Rule, Shown, number};
 
@@ -224,11 +224,9 @@ fn carried(s: &Shown<'_>) -> Vec<Pulse> {
 
 /// What the member has last asked for.
 fn wish(s: &Shown<'_>) -> Option<&'static str> {
-    let wishes = s.reading().events().filter_map(|(_, event)| match event.what {
-        What::Act { act: Act::Join(node) | Act::Replace { new: node, .. }, .. } if Some(node) == s.member => {
-            Some("join")
-        }
-        What::Act { act: Act::Leave(node), .. } if Some(node) == s.member => Some("leave"),
+    let wishes = s.reading().events().filter_map(|(_, event)| match event.act() {
+        Some(Act::Join(node) | Act::Replace { new: node, .. }) if Some(*node) == s.member => Some("join"),
+        Some(Act::Leave(node)) if Some(*node) == s.member => Some("leave"),
         _ => None,
     });
     wishes.last()

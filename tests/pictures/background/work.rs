@@ -144,8 +144,8 @@ impl Examiner {
         let watched = lines
             .iter()
             .find_map(|line| subject.node(line.split_once("; last heartbeat")?.0.rsplit(' ').next()?));
-        let crashed = match reading.run.trace().event(scene.beat().position()).map(|event| &event.what) {
-            Some(What::Act { act: Act::Crash(node), .. }) => Some(*node),
+        let crashed = match reading.run.trace().act_at(scene.beat().position()) {
+            Some(Act::Crash(node)) => Some(*node),
             _ => None,
         };
         let has_counts = lines.iter().any(|line| line.contains(" stayed, ") || line.contains(" staying, "));

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use ringside_core::{Span, Time, Versions};
 use ringside_scene::text::{grouped, rounded_up};
 use ringside_sim::scenario::span;
-use ringside_sim::{Act, Event, Op, OpEnd, OpOutcome, What};
+use ringside_sim::{Act, Event, Op, OpEnd, OpOutcome};
 
 use super::demand::Covered;
 use super::samples::{copies, latencies, percentile};
@@ -158,7 +158,7 @@ pub(crate) const RULES: &[Rule] = &[
 /// The beginnings of the bars of a timeline, up to the subject's moment.
 fn edges(subject: &Subject<'_>, step: Span) -> impl Iterator<Item = Time> {
     let Reading { run, now, .. } = subject.reading;
-    let is_workload = |event: &Event| matches!(event.what, What::Act { act: Act::Workload(_), .. });
+    let is_workload = |event: &Event| matches!(event.act(), Some(Act::Workload(_)));
     let start = run.trace().acts().find(|(_, event)| is_workload(event)).map(|(_, event)| event.at);
     let end = now.at;
     std::iter::successors(start, move |at| Some(*at + step)).take_while(move |at| *at <= end)

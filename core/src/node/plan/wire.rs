@@ -23,7 +23,11 @@ pub(super) struct Fields {
 impl From<Plan> for Fields {
     fn from(plan: Plan) -> Self {
         let Plan { rank, n, log, pending, members, removed, derived, .. } = plan;
-        Self { rank, n, ring: derived.ring, log, pending, members, removed }
+        // The next ring is computed from this one, so this one needs its options.
+        let options =
+            derived.next.as_deref().map(Ring::options).filter(|next| *next != derived.ring.options());
+        let ring = options.map(|options| Arc::new(derived.ring.with_options(options)));
+        Self { rank, n, ring: ring.unwrap_or(derived.ring), log, pending, members, removed }
     }
 }
 

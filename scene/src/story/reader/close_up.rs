@@ -17,8 +17,10 @@ impl Reader {
             self.position = position;
             let Some(event) = trace.event(position) else { break };
             let subject = if let What::Act { act, request, .. } = &event.what {
-                let is_of_cluster =
-                    !matches!(act, Act::Note | Act::Workload(_) | Act::StopWorkloads | Act::ToMessage { .. });
+                let is_of_cluster = !matches!(
+                    **act,
+                    Act::Note | Act::Workload(_) | Act::StopWorkloads | Act::ToMessage { .. }
+                );
                 let interferes = is_of_cluster && last.end_by(position).is_none();
                 request.map(Subject::Request).or(interferes.then_some(Subject::Cluster))
             } else {

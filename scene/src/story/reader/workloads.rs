@@ -3,8 +3,8 @@
 use super::{LULL, Reader};
 use crate::facts::is_manual;
 use crate::facts::load::counted_period;
+use crate::story::Subject;
 use crate::story::load::{Load, Prominence};
-use crate::story::{Subject, action_at};
 use ringside_core::{Note, Span};
 use ringside_sim::recording::LoadPeriod;
 use ringside_sim::{Act, Event, Recording, Trace};
@@ -52,8 +52,8 @@ impl Reader {
         (self.violation != Some(self.position) || self.prominence == Prominence::Counted)
             && match subject {
                 Subject::Suspicion(_) | Subject::Recovery(_) | Subject::Handoff(_) => true,
-                Subject::Exchange(root) => action_at(trace, trace.message(root).sent_at).is_none(),
-                Subject::Cluster => action_at(trace, self.position).is_none_or(|act| *act == Act::Note),
+                Subject::Exchange(root) => trace.act_at(trace.message(root).sent_at).is_none(),
+                Subject::Cluster => trace.act_at(self.position).is_none_or(|act| *act == Act::Note),
                 Subject::Request(_) | Subject::Workload | Subject::Rebalance(_) => false,
             }
     }

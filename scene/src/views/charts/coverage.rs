@@ -6,7 +6,7 @@ use crate::facts::load::shown_since;
 use crate::narration::{label, text};
 use ringside_core::{Config, Time};
 use ringside_sim::traffic::Traffic;
-use ringside_sim::{Act, Op, What};
+use ringside_sim::{Act, Op};
 use std::sync::Arc;
 
 /// Covers the requests that began after this position.
@@ -57,7 +57,7 @@ fn last_change_of_settings(view: &View<'_>) -> u64 {
     let mut config = view.setup().config.clone();
     let mut last = 0;
     for (position, event) in view.trace().acts().take_while(|(position, _)| *position <= view.position) {
-        let What::Act { act, .. } = &event.what else { continue };
+        let Some(act) = event.act() else { continue };
         let before = quorums(&config);
         if let Act::Set(change) = act {
             config = change.apply(&config);

@@ -155,9 +155,9 @@ fn remove_repeated_timestamps(arrows: &mut [Arrow<'_>]) {
 pub(super) fn loss<'a>(view: &View<'a>, position: u64) -> Option<Arrow<'a>> {
     let event = view.trace().event(position)?;
     let expired = event.notes.iter().filter(|note| matches!(note, Note::HintExpired { .. })).count();
-    let (node, words) = if let What::Act { act: Act::Wipe(node), .. } = event.what {
+    let (node, words) = if let Some(&Act::Wipe(node)) = event.act() {
         (node, view.word("disk wiped"))
-    } else if let What::Act { act: Act::RestartOld(node), .. } = event.what {
+    } else if let Some(&Act::RestartOld(node)) = event.act() {
         (node, view.word("old snapshot restored"))
     } else if let What::Woke(node, _) = event.what
         && expired > 0

@@ -7,7 +7,7 @@ use crate::narration::{label, text};
 use ringside_core::order::by_number;
 use ringside_core::{NodeId, Span};
 use ringside_sim::lesson::Spot;
-use ringside_sim::{Act, What, faults};
+use ringside_sim::{Act, faults};
 
 /// A fault, as a band on the lanes of some nodes.
 #[derive(Clone)]
@@ -108,7 +108,7 @@ fn corrected_clocks(view: &View<'_>) -> Vec<Band> {
     // Each node whose clock is skewed, with the trace position at which the skew began and the offset in microseconds.
     let mut wrong: Vec<(NodeId, u64, i64)> = Vec::new();
     for (position, event) in view.trace().acts() {
-        let What::Act { act: Act::Skew { node, by }, .. } = event.what else { continue };
+        let Some(&Act::Skew { node, by }) = event.act() else { continue };
         let earlier = wrong.iter().position(|(of, ..)| *of == node).map(|index| wrong.swap_remove(index));
         if let Some((_, from, offset)) = earlier {
             let sign = if offset > 0 { '+' } else { '−' };

@@ -8,7 +8,7 @@ use crate::narration::settings::line;
 use crate::{Size, View};
 use ringside_core::Config;
 use ringside_sim::vocabulary::SETTINGS;
-use ringside_sim::{Act, ConfigChange, What};
+use ringside_sim::{Act, ConfigChange};
 
 /// The most lines in the label of a change. If more settings change, the last line counts the rest.
 const LINES: usize = 3;
@@ -44,7 +44,7 @@ impl History {
     pub(super) fn of(view: &View<'_>) -> Self {
         let mut configs = vec![(0, view.setup().config.clone())];
         for (position, event) in view.trace().acts() {
-            if let What::Act { act: Act::Set(change), .. } = &event.what
+            if let Some(Act::Set(change)) = event.act()
                 && let Some((_, last)) = configs.last()
             {
                 configs.push((position, change.apply(last)));

@@ -40,7 +40,7 @@ impl<'a> Expired<'a> {
         let What::Woke(node, _) = trace.event(end.position)?.what else { return None };
         let mut config = setup.config.clone();
         for (position, event) in trace.acts().take_while(|(position, _)| *position <= end.position) {
-            if let What::Act { act: Act::Set(change), .. } = &event.what {
+            if let Some(Act::Set(change)) = event.act() {
                 if position > op.start_at {
                     return None;
                 }
@@ -180,7 +180,7 @@ impl Knowledge {
         // A node forgets the ring with its disk.
         let forgets = |(position, event): &(u64, &Event)| {
             *position < end.position
-                && matches!(&event.what, What::Act { act, .. } if loses_disk(setup, act) == Some(*node))
+                && matches!(event.act(), Some(act) if loses_disk(setup, act) == Some(*node))
         };
         let forgot = trace.acts().filter(forgets).last().map_or(0, |(position, _)| position);
         let mut members: BTreeSet<NodeId> = setup.founding().collect();

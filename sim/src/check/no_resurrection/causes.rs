@@ -57,7 +57,7 @@ pub(super) fn reason(evidence: Evidence<'_>, gain: &Gain<'_>, collected: u64) ->
     }
     let acts = trace.acts().filter(|(position, _)| (gain.op.start_at..=gain.position).contains(position));
     let lost = acts.filter_map(|(position, event)| {
-        let What::Act { act, .. } = &event.what else { return None };
+        let act = event.act()?;
         let node = loses_disk(setup, act).filter(|node| [gain.node, from].contains(node))?;
         Some(Reason::Disk { write: gain.op.request, node, position })
     });
@@ -69,7 +69,7 @@ pub(super) fn restored(evidence: Evidence<'_>, put: &Op, nodes: &[NodeId], until
     let trace = evidence.trace;
     let mut disks = DiskTracker::new(evidence);
     trace.acts().take_while(|(position, _)| *position <= until).find_map(|(position, event)| {
-        let What::Act { act: Act::RestartOld(node), .. } = event.what else { return None };
+        let Some(&Act::RestartOld(node)) = event.act() else { return None };
         let collects = |note: &Note| matches!(note, Note::Collected { key, .. } if *key == put.key);
         let had_collected =
             || noted(trace, put.start_at, position).any(|(_, by, note)| by == node && collects(note));
@@ -113,7 +113,7 @@ pub(in crate::check) fn unsafe_collection(evidence: Evidence<'_>, configs: &[Con
 /// replay of a message after `first`, the position of the first collection, counts too.
 fn older_messages(evidence: Evidence<'_>, first: u64) -> bool {
     let mut acts = evidence.trace.acts().take_while(|(position, _)| *position <= evidence.position);
-    let replays = |event: &Event| matches!(event.what, What::Act { act: Act::Replay { .. }, .. });
+    let replays = |event: &Event| matches!(event.act(), Some(Act::Replay { .. }));
     if acts.any(|(position, event)| position > first && replays(event)) {
         return true;
     }

@@ -228,7 +228,7 @@ impl Facts<'_> {
 
     fn act(&self, position: u64) -> &Act {
         let event = self.recording.trace().event(position).unwrap();
-        let What::Act { act, .. } = &event.what else { panic!("no act leads to {position}") };
+        let Some(act) = event.act() else { panic!("no act leads to {position}") };
         assert!(position <= self.shown);
         act
     }
@@ -258,7 +258,7 @@ impl Facts<'_> {
 
     /// Whether an unsafe versioning rule was in force.
     fn has_unsafe_rule(&self) -> bool {
-        let limits = |event: &crate::history::trace::Event| matches!(&event.what, What::Act { act: Act::Set(change), .. } if change.clock_limit.is_some());
+        let limits = |event: &crate::history::trace::Event| matches!(event.act(), Some(Act::Set(change)) if change.clock_limit.is_some());
         let mut acts = self.recording.trace().acts().take_while(|(position, _)| *position <= self.shown);
         let config = &self.recording.snapshot(self.shown).config;
         config.versions != Versions::Dotted

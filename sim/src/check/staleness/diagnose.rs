@@ -141,7 +141,7 @@ pub(in crate::check) fn lost_at(
     let came = trace.time_of(since);
     let mut acts = trace.acts().filter(|(position, _)| since < *position && *position <= until);
     let of_disk = acts.find_map(|(position, event)| {
-        let What::Act { act, .. } = &event.what else { return None };
+        let act = event.act()?;
         // Preloaded data is already on the disk when a node first starts, so only a wipe removes it.
         let is_kept = if write.is_preloaded() {
             !matches!(act, Act::Wipe(_))
@@ -238,7 +238,7 @@ pub(in crate::check) fn moved(
 fn changed_n(history: &History<'_>, before: &EndedRequest<'_>, get: &EndedRequest<'_>) -> Option<Staleness> {
     let acts = history.trace.acts().take_while(|(position, _)| *position <= get.end.position);
     let sets = acts.filter_map(|(position, event)| {
-        let What::Act { act: Act::Set(change), .. } = &event.what else { return None };
+        let Some(Act::Set(change)) = event.act() else { return None };
         change.n.map(|n| (n, position))
     });
     // The configured N may exceed the get's number of replicas, since the cluster may have fewer than N nodes.

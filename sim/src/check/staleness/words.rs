@@ -4,7 +4,7 @@ use super::{EndedRequest, lost_at};
 use crate::check::history::History;
 use crate::check::words::{name, quoted, were};
 use crate::history::staleness::{Removal, Staleness};
-use crate::history::trace::{Op, What};
+use crate::history::trace::Op;
 use crate::model::act::Act;
 use crate::support::lists::list;
 use ringside_core::{Change, NodeId, Note};
@@ -111,9 +111,9 @@ pub(in crate::check) fn disk_clause(
     node: NodeId,
     position: u64,
 ) -> String {
-    let what = match history.trace.event(position).map(|event| &event.what) {
-        Some(What::Act { act: Act::Wipe(_), .. }) => "lost its disk",
-        Some(What::Act { act: Act::RestartOld(_), .. }) => "restarted from an old snapshot",
+    let what = match history.trace.act_at(position) {
+        Some(Act::Wipe(_)) => "lost its disk",
+        Some(Act::RestartOld(_)) => "restarted from an old snapshot",
         _ => "crashed before it was synced",
     };
     let node = history.setup.name(node);

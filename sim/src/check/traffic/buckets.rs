@@ -1,7 +1,7 @@
 //! The latencies of a run's requests, in *buckets* by the time at which each request began.
 
-use super::Recent;
 use super::ledger::Ledger;
+use super::recent::{Count, Recent};
 use crate::model::references::OpOutcome;
 use crate::recording::Recording;
 use crate::support::sorted::{Sorted, percentile, rank};
@@ -30,10 +30,8 @@ impl Recording {
     #[must_use]
     pub fn latency_buckets(&self, start: Time, width: Span, position: u64) -> Arc<LatencyBuckets> {
         let position = position.min(self.len());
-        self.derived().with(|recent: &mut Recent<Arc<LatencyBuckets>>| {
-            let known = recent.take(|it| {
-                (it.start == start && it.width == width && it.position <= position).then_some(it.position)
-            });
+        self.derived(|recent: &mut Recent<LatencyBuckets>| {
+            let known = recent.take(|it| it.start == start && it.width == width && it.position <= position);
             let mut buckets = known
                 .unwrap_or_else(|| Arc::new(LatencyBuckets { start, width, ..LatencyBuckets::default() }));
             if buckets.position < position {
@@ -44,6 +42,12 @@ impl Recording {
             recent.keep(Arc::clone(&buckets));
             buckets
         })
+    }
+}
+
+impl Count for LatencyBuckets {
+    fn position(&self) -> u64 {
+        self.position
     }
 }
 

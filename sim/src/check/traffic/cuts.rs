@@ -5,7 +5,7 @@ use ringside_core::NodeId;
 use std::ops::Range;
 
 /// The partitions and the cut links of a run, in the order in which they began.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(super) struct Cuts(Vec<FaultPeriod>);
 
 impl Cuts {

@@ -2,7 +2,7 @@
 
 use crate::check::history::{Due, Dues, Get, History};
 use crate::history::trace::{Op, OpKind};
-use crate::recording::Recording;
+use crate::recording::{Derivation, Recording};
 use ringside_core::order::by_number;
 use ringside_core::{Key, Note, RequestId, Span};
 use std::collections::BTreeMap;
@@ -17,7 +17,7 @@ pub(super) struct Ended {
     pub(super) gap: Option<Span>,
 }
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(super) struct Ledger {
     /// The number of events that have been read.
     position: u64,
@@ -32,17 +32,36 @@ pub(super) struct Ledger {
 }
 
 /// The acknowledged writes of one key.
-#[derive(Default)]
+#[derive(Clone, Default)]
 struct Acknowledged {
     dues: Dues,
     /// The positions of the acks, ascending.
     positions: Vec<u64>,
 }
 
+impl Derivation for Ledger {
+    fn rewind(&mut self, branch: &Recording, position: u64) {
+        if self.position <= position {
+            return;
+        }
+        self.position = position;
+        self.begun = branch.trace().ops().partition_point(|op| op.start_at <= position);
+        let later = self.ended.split_off(self.ended.partition_point(|it| it.position <= position));
+        self.pending.extend(later.iter().map(|it| it.request));
+        self.pending.retain(|request| request.0 < self.begun as u64);
+        by_number(&mut self.pending, |request| request.0);
+        self.collections.retain(|at| *at <= position);
+        for writes in self.keys.values_mut().filter(|it| it.positions.last() > Some(&position)) {
+            writes.positions.retain(|ack| *ack <= position);
+            writes.dues.forget_after(position);
+        }
+    }
+}
+
 impl Ledger {
     /// Calls `look` with the ledger of a run, which has been read at least up to `position`.
     pub(super) fn of<T>(recording: &Recording, position: u64, look: impl FnOnce(&Self) -> T) -> T {
-        recording.derived().with(|ledger: &mut Self| {
+        recording.derived(|ledger: &mut Self| {
             let position = position.min(recording.len());
             if ledger.position < position {
                 ledger.read(recording, position);

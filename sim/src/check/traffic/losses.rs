@@ -1,8 +1,8 @@
 //! Counts the writes that violate `no-lost-writes` at a position. Only the keys that have changed since the last count are checked
 //! again.
 
-use super::Recent;
 use super::ledger::Ledger;
+use super::recent::{Count, Recent};
 use crate::check::history::History;
 use crate::check::no_lost_writes::{Kept, has_lost_race, remains};
 use crate::history::snapshot::Snapshot;
@@ -11,6 +11,7 @@ use crate::model::act::Act;
 use crate::recording::Recording;
 use ringside_core::{Key, Kind, Note, RequestId, Siblings};
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 /// The numbers of acknowledged writes that violate `no-lost-writes`. Each counts in exactly one field.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -25,11 +26,11 @@ impl Recording {
     /// The numbers of the [lost writes](Recording::lost_writes) in a snapshot of this run. This is quick enough for every frame.
     #[must_use]
     pub fn losses(&self, snapshot: &Snapshot) -> Losses {
-        self.derived().with(|recent: &mut Recent<Watch>| {
-            let known = recent.take(|it| Some(it.position).filter(|at| *at <= snapshot.position));
-            let mut watch = known.unwrap_or_else(|| Watch::new(self.trace()));
+        self.derived(|recent: &mut Recent<Watch>| {
+            let known = recent.take(|it| it.position <= snapshot.position);
+            let mut watch = known.unwrap_or_else(|| Arc::new(Watch::new(self.trace())));
             Ledger::of(self, snapshot.position, |ledger| {
-                watch.advance(&ledger.history(self, snapshot.position), ledger, snapshot);
+                Arc::make_mut(&mut watch).advance(&ledger.history(self, snapshot.position), ledger, snapshot);
             });
             let losses = Losses { discarded: watch.gone.discarded.len(), lost: watch.gone.lost.len() };
             recent.keep(watch);
@@ -38,7 +39,7 @@ impl Recording {
     }
 }
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 struct Watch {
     position: u64,
     /// By key, the acknowledged writes that no acknowledged write supersedes.
@@ -50,10 +51,16 @@ struct Watch {
     gone: Gone,
 }
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 struct Gone {
     discarded: BTreeSet<RequestId>,
     lost: BTreeSet<RequestId>,
+}
+
+impl Count for Watch {
+    fn position(&self) -> u64 {
+        self.position
+    }
 }
 
 impl Watch {
@@ -144,7 +151,7 @@ pub(super) fn may_change_any_key(trace: &Trace, event: &Event) -> bool {
     };
     let is_transfer =
         |id| matches!(trace.message(id).envelope.message.kind(), Kind::Transfer | Kind::TransferAck);
-    matches!(&event.what, What::Act { act, .. } if !matches!(act, Act::Operation(_)))
+    matches!(event.act(), Some(act) if !matches!(act, Act::Operation(_)))
         || matches!(event.what, What::Delivered(id) if is_transfer(id))
         || event.notes.iter().any(changes_members)
 }

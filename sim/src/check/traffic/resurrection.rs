@@ -4,13 +4,20 @@ use crate::check::history::History;
 use crate::check::{Evidence, no_resurrection};
 use crate::history::trace::OpKind;
 use crate::model::claim::Verdict;
-use crate::recording::Recording;
+use crate::recording::{Derivation, Recording};
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 struct Search {
     /// The length of the run at the last search.
     searched: u64,
     found: Option<u64>,
+}
+
+impl Derivation for Search {
+    /// Keeps nothing, since a search judges the run by its state at the end.
+    fn rewind(&mut self, _: &Recording, _: u64) {
+        *self = Self::default();
+    }
 }
 
 impl Recording {
@@ -18,7 +25,7 @@ impl Recording {
     /// has covered that position.
     #[must_use]
     pub fn resurrection(&self, position: u64) -> Option<u64> {
-        self.derived().with(|search: &mut Search| {
+        self.derived(|search: &mut Search| {
             if search.found.is_none() && search.searched < position.min(self.len()) {
                 *search = Search { searched: self.len(), found: self.find_resurrection() };
             }
@@ -29,7 +36,7 @@ impl Recording {
     /// As [`Recording::resurrection`], but only as far as earlier searches know. This is quick enough for every frame.
     #[must_use]
     pub fn known_resurrection(&self, position: u64) -> Option<u64> {
-        self.derived().with(|search: &mut Search| search.found.filter(|found| *found <= position))
+        self.derived(|search: &mut Search| search.found.filter(|found| *found <= position))
     }
 
     fn find_resurrection(&self) -> Option<u64> {

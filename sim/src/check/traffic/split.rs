@@ -3,9 +3,9 @@
 //! Two acknowledged writes of a key are a *split brain* if their coordinators were cut off from each other from the start of the first
 //! until the ack of the last, and no node acknowledged both. The latter matters only for cut links, which a quorum can bridge.
 
-use super::Recent;
 use super::cuts::Cuts;
 use super::ledger::Ledger;
+use super::recent::{Count, Recent};
 use crate::check::no_lost_writes::remains;
 use crate::history::trace::{Op, OpEnd, Trace};
 use crate::model::references::OpOutcome;
@@ -13,6 +13,7 @@ use crate::recording::Recording;
 use ringside_core::order::{by_number, sort};
 use ringside_core::{Key, NodeId, Siblings, Versions};
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 /// The numbers of keys with writes that began and were acknowledged while their coordinators were cut off from each other. A key
 /// counts once, however often that happened.
@@ -39,11 +40,11 @@ impl Recording {
     #[must_use]
     pub fn split_brain_between(&self, since: u64, position: u64) -> SplitBrain {
         let position = position.min(self.len());
-        self.derived().with(|recent: &mut Recent<Watch>| {
-            let known = recent.take(|it| (it.since == since).then_some(it.position));
-            let mut watch = known.unwrap_or_else(|| Watch { since, ..Watch::default() });
+        self.derived(|recent: &mut Recent<Watch>| {
+            let known = recent.take(|it| it.since == since);
+            let mut watch = known.unwrap_or_else(|| Arc::new(Watch { since, ..Watch::default() }));
             if watch.position < position {
-                watch.advance(self, position);
+                Arc::make_mut(&mut watch).advance(self, position);
             }
             let [keys, healed, siblings] =
                 [&watch.written, &watch.healed, &watch.siblings].map(|keys| keys.count_at(position));
@@ -54,7 +55,7 @@ impl Recording {
     }
 }
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 struct Watch {
     /// Only the writes that begin after this position count.
     since: u64,
@@ -62,7 +63,7 @@ struct Watch {
     position: u64,
     cuts: Cuts,
     /// The number of actions that `cuts` knows. Only an action begins or ends a cut.
-    acts: usize,
+    acts: Option<usize>,
     /// By key, the writes that were acknowledged during some cut.
     writers: BTreeMap<Key, Vec<Writer>>,
     /// The splits that have not healed.
@@ -73,6 +74,7 @@ struct Watch {
 }
 
 /// The latest write of a key with this coordinator and these acks.
+#[derive(Clone)]
 struct Writer {
     coordinator: NodeId,
     /// Sorted.
@@ -81,6 +83,7 @@ struct Writer {
 }
 
 /// Two coordinators that are cut off from each other, with the keys that both have written since.
+#[derive(Clone)]
 struct Split {
     nodes: [NodeId; 2],
     /// The positions at which the cut begins and, as far as is known, ends.
@@ -90,18 +93,28 @@ struct Split {
 }
 
 /// A set of keys that only grows, and can tell its earlier sizes.
-#[derive(Default)]
+#[derive(Clone, Default)]
 struct Entered {
     keys: BTreeSet<Key>,
     /// The position at which each key entered, ascending.
     positions: Vec<u64>,
 }
 
+impl Count for Watch {
+    fn position(&self) -> u64 {
+        self.position
+    }
+
+    fn forget_future(watch: &mut Arc<Self>) {
+        Arc::make_mut(watch).acts = None;
+    }
+}
+
 impl Watch {
     fn advance(&mut self, recording: &Recording, position: u64) {
         let trace = recording.trace();
-        if self.acts != trace.act_positions().len() {
-            self.acts = trace.act_positions().len();
+        if self.acts != Some(trace.act_positions().len()) {
+            self.acts = Some(trace.act_positions().len());
             self.cuts = Cuts::of(recording.faults());
             for split in &mut self.open {
                 split.until = self.cuts.around(split.nodes, split.since).map_or(split.until, |cut| cut.end);

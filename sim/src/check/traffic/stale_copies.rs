@@ -5,20 +5,29 @@ use super::ledger::Ledger;
 use super::losses::{changed_key, may_change_any_key};
 use crate::check::history::History;
 use crate::check::no_lost_writes::is_abandoned;
-use crate::history::copy_samples::{CopySample, CopySamples};
 use crate::history::snapshot::Snapshot;
-use crate::history::trace::{Op, OpKind, Trace, What};
+use crate::history::trace::{Op, OpKind, Trace};
 use crate::model::act::Act;
-use crate::recording::{Cursor, Recording};
+use crate::recording::{Cursor, Derivation, Recording};
 use ringside_core::{Key, RequestId, Siblings, Span, Time};
 use std::collections::{BTreeMap, BTreeSet};
+
+/// The stale copies and the hints of a cluster at one moment.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct CopySample {
+    /// The number of replicas of all keys, down or not, that lack one of the newest writes that were acknowledged over a timeout
+    /// ago, by the shortest timeout so far. Preloaded data counts as such a write.
+    pub stale: usize,
+    /// The number of hints on all nodes, except those of a former member that is down.
+    pub hints: usize,
+}
 
 impl Recording {
     /// The stale copies and the hints after all events up to each of these times, which should ascend. A sample replays the run
     /// from the sample before it or from a checkpoint, so the run and its branches keep it.
     #[must_use]
     pub fn copy_samples(&self, times: &[Time]) -> Vec<CopySample> {
-        self.derived().with(|CopySamples(samples): &mut CopySamples| {
+        self.derived(|CopySamples(samples): &mut CopySamples| {
             let sample = |time: &Time| {
                 let position = self.position_at(*time);
                 let take = || self.sample_copies(&self.snapshot_for_sample(position), *time);
@@ -29,14 +38,14 @@ impl Recording {
     }
 
     fn snapshot_for_sample(&self, position: u64) -> Snapshot {
-        self.derived().with(|SampleCursor(cursor): &mut SampleCursor| self.snapshot_from(cursor, position))
+        self.derived(|SampleCursor(cursor): &mut SampleCursor| self.snapshot_from(cursor, position))
     }
 
     fn sample_copies(&self, snapshot: &Snapshot, now: Time) -> CopySample {
         // The last moment that lies over a timeout ago.
         let due = now.as_micros().checked_sub(self.shortest_timeout(snapshot.position).as_micros() + 1);
         let due = due.map_or(0, |micros| self.position_at(Time::from_micros(micros)));
-        let stale = self.derived().with(|watch: &mut Option<Watch>| {
+        let stale = self.derived(|watch: &mut Option<Watch>| {
             watch.take_if(|it| it.position > snapshot.position || it.due > due);
             let watch = watch.get_or_insert_with(|| Watch::new(self.trace()));
             Ledger::of(self, snapshot.position, |ledger| {
@@ -54,15 +63,37 @@ impl Recording {
     #[must_use]
     pub fn shortest_timeout(&self, position: u64) -> Span {
         let acts = self.trace().acts().take_while(|(at, _)| *at <= position);
-        let timeouts = acts.filter_map(|(_, event)| {
-            if let What::Act { act: Act::Set(change), .. } = &event.what { change.timeout } else { None }
-        });
+        let timeouts =
+            acts.filter_map(
+                |(_, event)| {
+                    if let Some(Act::Set(change)) = event.act() { change.timeout } else { None }
+                },
+            );
         timeouts.fold(self.setup().config.timeout, Span::min)
     }
 }
 
+/// The samples that have been taken of a run, by their position and time.
+#[derive(Clone, Default)]
+struct CopySamples(BTreeMap<(u64, Time), CopySample>);
+
+impl Derivation for CopySamples {
+    fn rewind(&mut self, _: &Recording, position: u64) {
+        self.0.retain(|(sampled, _), _| *sampled <= position);
+    }
+}
+
 /// The world of the last sample. A large cluster has few checkpoints, and a replay from one of those would stall a frame.
+#[derive(Clone)]
 struct SampleCursor(Cursor);
+
+impl Derivation for SampleCursor {
+    fn rewind(&mut self, _: &Recording, position: u64) {
+        if self.0.position() > position {
+            *self = Self::default();
+        }
+    }
+}
 
 impl Default for SampleCursor {
     fn default() -> Self {
@@ -71,6 +102,7 @@ impl Default for SampleCursor {
 }
 
 /// What one sample hands on to the next.
+#[derive(Clone)]
 struct Watch {
     position: u64,
     /// The writes that were acknowledged up to this position are *due*: every replica should have them.
@@ -79,6 +111,12 @@ struct Watch {
     newest: BTreeMap<Key, Vec<RequestId>>,
     /// The keys that the next sample must check, even if no event changes their copies.
     suspects: BTreeSet<Key>,
+}
+
+impl Derivation for Option<Watch> {
+    fn rewind(&mut self, _: &Recording, position: u64) {
+        self.take_if(|watch| watch.position > position);
+    }
 }
 
 impl Watch {

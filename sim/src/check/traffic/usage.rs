@@ -1,7 +1,7 @@
 //! Where a run's requests went: to which nodes and to which keys, in *buckets* of time.
 
-use super::Recent;
 use super::ledger::Ledger;
+use super::recent::{Count, Recent};
 use crate::history::trace::{Event, Op, Trace};
 use crate::model::references::{MessageId, OpOutcome};
 use crate::recording::Recording;
@@ -54,10 +54,8 @@ impl Recording {
     #[must_use]
     pub fn usage(&self, start: Time, width: Span, position: u64) -> Arc<Usage> {
         let position = position.min(self.len());
-        self.derived().with(|recent: &mut Recent<Arc<Usage>>| {
-            let known = recent.take(|it| {
-                (it.start == start && it.width == width && it.position <= position).then_some(it.position)
-            });
+        self.derived(|recent: &mut Recent<Usage>| {
+            let known = recent.take(|it| it.start == start && it.width == width && it.position <= position);
             let mut usage = known.unwrap_or_else(|| Arc::new(Usage { start, width, ..Usage::default() }));
             if usage.position < position {
                 Ledger::of(self, position, |ledger| {
@@ -67,6 +65,12 @@ impl Recording {
             recent.keep(Arc::clone(&usage));
             usage
         })
+    }
+}
+
+impl Count for Usage {
+    fn position(&self) -> u64 {
+        self.position
     }
 }
 

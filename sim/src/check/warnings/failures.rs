@@ -5,7 +5,7 @@ use super::members;
 use crate::check::noted::noted;
 use crate::check::words;
 use crate::history::snapshot::Snapshot;
-use crate::history::trace::{Decline, MessageRecord, Op, OpEnd, What};
+use crate::history::trace::{Decline, Event, MessageRecord, Op, OpEnd};
 use crate::model::act::Act;
 use crate::model::references::OpOutcome;
 use crate::recording::Recording;
@@ -211,11 +211,10 @@ impl<'r> Failed<'r> {
         let trace = self.recording.trace();
         let (coordinator, began) = self.op.coordinator?;
         let mut acts = trace.acts().take_while(|(at, _)| *at <= self.end.position);
-        let is_fault = |what: &What| {
-            !matches!(what, What::Act { act: Act::Operation(_) | Act::Workload(_) | Act::Note, .. })
-        };
+        let is_fault =
+            |event: &Event| !matches!(event.act(), Some(Act::Operation(_) | Act::Workload(_) | Act::Note));
         let sent = || self.op.sent.iter().map(|id| trace.message(*id));
-        if acts.any(|(_, event)| is_fault(&event.what))
+        if acts.any(|(_, event)| is_fault(event))
             || sent().any(|it| it.fate.is_some_and(|fate| fate.lost.is_some()))
         {
             return None;

@@ -34,16 +34,19 @@ pub fn explained(recording: &Recording) -> Vec<(Refusal, &'static str)> {
 #[must_use]
 pub fn reason(recording: &Recording, position: u64, why: Unwilling) -> &'static str {
     let trace = recording.trace();
-    let Some(What::Act { act, .. }) = trace.event(position).map(|event| &event.what) else {
+    let Some(act) = trace.act_at(position) else {
         return unwilling(why);
     };
     let (Act::Leave(node) | Act::Abort(node) | Act::Remove(node) | Act::Replace { dead: node, .. }) = *act
     else {
         return unwilling(why);
     };
-    let brings_it = |what: &What| matches!(what, What::Act { act: Act::Join(new) | Act::Replace { new, .. }, .. } if *new == node);
+    let brings_it = |act: &Act| matches!(act, Act::Join(new) | Act::Replace { new, .. } if *new == node);
     let has_joined = recording.setup().founding().any(|founder| founder == node)
-        || trace.acts().take_while(|(at, _)| *at < position).any(|(_, event)| brings_it(&event.what));
+        || trace
+            .acts()
+            .take_while(|(at, _)| *at < position)
+            .any(|(_, event)| event.act().is_some_and(brings_it));
     if !has_joined {
         "It has not joined yet. To make it a member from the start, list it in \"nodes\"."
     } else if why == Unwilling::IsDown && !recording.snapshot(position).plan.has(node) {
@@ -67,13 +70,14 @@ fn with_positions(setup: &Setup, trace: &Trace) -> impl Iterator<Item = (u64, Re
 fn asked(setup: &Setup, trace: &Trace, what: &What) -> String {
     let name = |node: &NodeId| setup.name(*node);
     match what {
-        What::Act { act: Act::Join(node), .. } => format!("join {}", name(node)),
-        What::Act { act: Act::Abort(node), .. } => format!("abort {}", name(node)),
-        What::Act { act: Act::Remove(node), .. } => format!("remove {}", name(node)),
-        What::Act { act: Act::Replace { dead, new }, .. } => {
+        What::Act { act, .. } if let Act::Join(node) = &**act => format!("join {}", name(node)),
+        What::Act { act, .. } if let Act::Abort(node) = &**act => format!("abort {}", name(node)),
+        What::Act { act, .. } if let Act::Remove(node) = &**act => format!("remove {}", name(node)),
+        What::Act { act, .. } if let Act::Replace { dead, new } = &**act => {
             format!("replace {} by {}", name(dead), name(new))
         }
-        What::Act { act: Act::Leave(node), .. } | What::Woke(node, _) => format!("leave {}", name(node)),
+        What::Act { act, .. } if let Act::Leave(node) = &**act => format!("leave {}", name(node)),
+        What::Woke(node, _) => format!("leave {}", name(node)),
         What::Delivered(id) => format!("leave {}", name(&trace.message(*id).envelope.to)),
         What::Act { .. } | What::Asked(..) | What::Took(..) => "leave".to_owned(),
         What::Waits(_) | What::Lost(..) | What::GaveUp(_) => "leave".to_owned(),

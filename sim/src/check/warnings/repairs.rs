@@ -2,7 +2,7 @@
 
 use crate::check::words::nodes;
 use crate::history::snapshot::{NodeState, Snapshot};
-use crate::history::trace::{Event, Loss, Trace, What};
+use crate::history::trace::{Event, Loss, Trace};
 use crate::model::act::Act;
 use crate::model::references::MessageId;
 use crate::model::setup::Setup;
@@ -44,7 +44,7 @@ impl IncompleteRepair {
     #[must_use]
     pub fn of(trace: &Trace, began: u64, snapshot: &Snapshot) -> Option<Self> {
         let event = trace.event(began).filter(|_| began <= snapshot.position)?;
-        let What::Act { act: Act::Repair(node), .. } = event.what else { return None };
+        let Some(&Act::Repair(node)) = event.act() else { return None };
         let exchanges = Exchanges { trace, snapshot, node };
         let mut missed: BTreeMap<Cause, Vec<NodeId>> = BTreeMap::new();
         for (peer, cause) in exchanges.failures(event) {
@@ -141,7 +141,7 @@ pub(super) fn warnings(recording: &Recording, snapshot: &Snapshot) -> Vec<String
     let mut cursor = Cursor::default();
     let acts = recording.trace().acts().take_while(|(position, _)| *position <= snapshot.position);
     let mut all = acts.filter_map(|(began, event)| {
-        let What::Act { act: Act::Repair(node), .. } = event.what else { return None };
+        let Some(&Act::Repair(node)) = event.act() else { return None };
         let name = setup.name(node);
         let outcome = if event.notes.iter().any(|note| matches!(note, Note::ExchangeBegins { .. })) {
             let repair = IncompleteRepair::of(recording.trace(), began, snapshot)?;

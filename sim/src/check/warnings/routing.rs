@@ -1,6 +1,7 @@
 //! Warnings about requests that go to another node than a real client would ask.
 
 use crate::history::snapshot::Snapshot;
+use crate::history::trace::Origin;
 use crate::history::trace::{Op, What};
 use crate::model::act::Act;
 use crate::model::vocabulary::level_name;
@@ -45,8 +46,9 @@ fn former_member(recording: &Recording, position: u64) -> Option<String> {
     // A rerun under other settings has no steps of its own, and repeats those of the file as actions.
     let is_rerun = recording.has_scripted_requests() && recording.scenario().steps.is_empty();
     recording.trace().acts().take_while(|(at, _)| *at <= position).find_map(|(at, event)| {
-        let What::Act { step, act: Act::Operation(request), .. } = &event.what else { return None };
-        let is_scripted = step.is_some() || is_rerun;
+        let What::Act { request: Some(request), .. } = event.what else { return None };
+        let request = recording.trace().op(request)?;
+        let is_scripted = request.origin == Origin::Scripted || is_rerun;
         let is_default = || ring.walk(ring.position(&request.key)).next().is_some_and(|it| it.node == request.via);
         (is_scripted && !recording.faults().nodes_at(at).contains(&request.via) && is_default()).then(|| {
             format!(
@@ -74,7 +76,7 @@ impl Levels {
         let mut config = recording.setup().config.clone();
         let mut all = vec![LevelsSince { position: 0, reads: config.reads(), writes: config.writes() }];
         for (position, event) in recording.trace().acts() {
-            if let What::Act { act: Act::Set(change), .. } = &event.what {
+            if let Some(Act::Set(change)) = event.act() {
                 config = change.apply(&config);
                 all.push(LevelsSince { position, reads: config.reads(), writes: config.writes() });
             }

@@ -1,7 +1,6 @@
 //! The warning about a write whose timestamp would lie before the beginning of the run.
 
 use crate::history::snapshot::Snapshot;
-use crate::history::trace::What;
 use crate::model::act::Act;
 use crate::recording::Recording;
 use ringside_core::Span;
@@ -9,8 +8,7 @@ use ringside_core::Span;
 /// A clock shows no time before 0, so clocks that are behind by different amounts can give equal timestamps.
 pub(super) fn warnings(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
     let trace = recording.trace();
-    if !trace.acts().any(|(_, event)| matches!(event.what, What::Act { act: Act::Skew { by: ..0, .. }, .. }))
-    {
+    if !trace.acts().any(|(_, event)| matches!(event.act(), Some(Act::Skew { by: ..0, .. }))) {
         return Vec::new();
     }
     let order = recording.write_order();

@@ -1,6 +1,5 @@
 //! Finds the first outage in a scenario's run, and rewrites it so that other nodes crash instead.
 
-use crate::history::trace::What;
 use crate::model::act::Act;
 use crate::recording::{Recasting, Recording};
 use ringside_core::NodeId;
@@ -16,7 +15,7 @@ pub(super) struct Outage {
 impl Outage {
     pub(super) fn of(run: &Recording) -> Self {
         let acts = run.trace().acts().filter_map(|(position, event)| {
-            let What::Act { act, .. } = &event.what else { return None };
+            let act = event.act()?;
             (*act != Act::Note).then_some((position, act))
         });
         let crashed = |(position, act): (u64, &Act)| {

@@ -3,7 +3,6 @@
 use super::outage::Outage;
 use super::{Cases, Choices, Pick};
 use crate::format::Versus;
-use crate::history::trace::What;
 use crate::model::act::Act;
 use crate::model::challenge::Tunable;
 use crate::model::limits::check_key;
@@ -289,8 +288,7 @@ impl Tuner {
             choices.down.as_ref().map_or_else(Recasting::default, |down| self.outage.recast(down));
         // Notes are dropped, since they only carry the author's text. The steps are repeated as manual actions, where the player
         // would take a pair of notes for the start and end of an experiment.
-        let notes =
-            run.trace().acts().filter(|(_, event)| matches!(event.what, What::Act { act: Act::Note, .. }));
+        let notes = run.trace().acts().filter(|(_, event)| matches!(event.act(), Some(Act::Note)));
         recasting.dropped.extend(notes.map(|(position, _)| position));
         run.retold(&file, &versus, &recasting)
     }

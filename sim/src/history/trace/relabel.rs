@@ -18,11 +18,14 @@ impl Trace {
         self.acts.clear();
         for position in 1..=self.events.len() as u64 {
             let Some(event) = self.events.get_mut(position - 1) else { break };
-            if let What::Asked(operation, request)
-            | What::Act { act: Act::Operation(operation), request: Some(request), .. } = &mut event.what
+            if let What::Asked(_, request) | What::Act { request: Some(request), .. } = event.what
                 && let Some(op) = self.ops.get_mut(request.0)
             {
-                let request = *request;
+                let mut operation = match &event.what {
+                    What::Asked(operation, _) => (**operation).clone(),
+                    What::Act { act, .. } if let Act::Operation(operation) = &**act => operation.clone(),
+                    _ => continue,
+                };
                 if Workload::is_client(&op.client) {
                     let name = names.entry(std::mem::take(&mut op.client));
                     op.client.clone_from(name.or_insert_with(|| unused.next().unwrap_or_default()));
@@ -31,15 +34,14 @@ impl Trace {
                 if is_shown(request) && op.is_of_workload() {
                     op.origin = Origin::Scripted;
                     self.acted.insert(position, vec![op.via; event.notes.len()]);
-                    let act = Act::Operation(operation.clone());
+                    let act = Box::new(Act::Operation(operation));
                     event.what = What::Act { step: None, act, request: Some(request) };
                 } else if !is_shown(request) {
                     op.origin = Origin::Workload;
-                    event.what = What::Asked(operation.clone(), request);
+                    event.what = What::Asked(operation.into(), request);
                 }
             }
-            if matches!(&event.what, What::Act { act, .. } if !matches!(act, Act::Workload(_) | Act::StopWorkloads))
-            {
+            if matches!(event.act(), Some(act) if !matches!(act, Act::Workload(_) | Act::StopWorkloads)) {
                 self.acts.push(position);
             }
         }

@@ -5,15 +5,18 @@ use super::{Watched, property};
 use ringside_report::find::{Counterexample, Row, Status};
 use ringside_scene::text::grouped;
 use ringside_sim::guarantee::Fault;
+use ringside_sim::preset::Store;
 use yew::prelude::*;
 
-pub(super) fn card(row: &Row, column: usize, watch: &Callback<Watched>) -> Html {
+pub(super) fn card(row: &Row, column: usize, store: Option<Store>, watch: &Callback<Watched>) -> Html {
     let (cell, name) = (&row.cells[column], property(row));
     let (why, runs) = (&cell.why, grouped(cell.runs as usize));
     let not_searched = row.not_searched.as_deref().unwrap_or_default();
     let plain = |title: String, text: String| html! { <><h3>{ title }</h3><p>{ text }</p></> };
     let body = match (cell.result, &row.counterexample) {
-        (Status::Violated, Some(found)) => counterexample(found, first_violated(row).unwrap_or(0), watch),
+        (Status::Violated, Some(found)) => {
+            counterexample(found, first_violated(row).unwrap_or(0), store, watch)
+        }
         (Status::Guaranteed, _) => plain(
             "Guaranteed".to_owned(),
             format!(
@@ -37,14 +40,19 @@ pub(super) fn card(row: &Row, column: usize, watch: &Callback<Watched>) -> Html 
     }
 }
 
-fn counterexample(found: &Counterexample, column: usize, watch: &Callback<Watched>) -> Html {
+fn counterexample(
+    found: &Counterexample,
+    column: usize,
+    store: Option<Store>,
+    watch: &Callback<Watched>,
+) -> Html {
     let remedy = found.remedy.found();
     let plays = |compares| {
         let (link, remedy) = (found.link.clone(), remedy.map(|remedy| remedy.setting.clone()));
         watch.reform(move |_: MouseEvent| Watched { link: link.clone(), remedy: remedy.clone(), compares })
     };
     let class = Fault::ALL[column].title().to_ascii_lowercase();
-    let effect = found.remedy_effect(&format!("with faults up to “{class}”"));
+    let effect = found.remedy_effect(&format!("with faults up to “{class}”"), store);
     html! {
         <>
             <h3>{ found.title.as_str() }</h3>

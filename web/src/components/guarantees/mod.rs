@@ -18,6 +18,7 @@ use ringside_scene::text;
 use ringside_sim::explore::find::Search;
 use ringside_sim::guarantee::{Fault, Settings, Threat};
 use ringside_sim::import::{assumed_replication, inherit_assumed_replication};
+use ringside_sim::preset::Store;
 use ringside_sim::share::link::FileLink;
 use ringside_sim::vocabulary::level_name;
 use ringside_sim::{Claim, ConfigChange, Scenario, ScenarioFile, Setup, plural};
@@ -213,7 +214,7 @@ fn Results(ResultsProps { question, memory, watch }: &ResultsProps) -> Html {
                 <p class="explanation"><b>{ "Fresh reads fail although R + W > N:" }</b>{ " a sloppy quorum lets fallbacks answer for slow or \
                     unreachable replicas, so a put and a get can both succeed without a replica in common." }</p>
             }
-            if let Some((row, column)) = chosen { <div ref={card}>{ card::card(&rows[row], column, watch) }</div> }
+            if let Some((row, column)) = chosen { <div ref={card}>{ card::card(&rows[row], column, Store::of(question.0.setup()), watch) }</div> }
         </>
     }
 }

@@ -15,7 +15,7 @@ use crate::views::sequence::changes::Change;
 use crate::views::sequence::episodes::Party;
 use crate::{Size, View};
 use ringside_core::{Kind, NodeId, Span};
-use ringside_sim::{Act, What};
+use ringside_sim::Act;
 use std::ops::Range;
 
 /// The space to the left and to the right of the lines.
@@ -48,7 +48,7 @@ impl Heading {
     pub(super) fn of_steps(view: &View<'_>, within: Range<u64>, start: u64, width: f64) -> Self {
         let mut steps: Vec<(u64, String)> = Vec::new();
         for (position, event) in view.trace().acts().filter(|(position, _)| within.contains(position)) {
-            let What::Act { act, .. } = &event.what else { continue };
+            let Some(act) = event.act() else { continue };
             let words = step(view, act, position > start)
                 .filter(|words| steps.last().is_none_or(|(_, last)| last != words));
             steps.extend(words.map(|words| (position, words)));

@@ -59,13 +59,20 @@ impl Candidate {
 }
 
 impl Search {
+    /// The store whose preset the searched settings resemble. A remedy then uses only the settings of that store.
+    #[must_use]
+    pub fn store(&self) -> Option<Store> {
+        Store::of(&self.setup)
+    }
+
     /// The cheapest change, or two, that make the property guaranteed. If there are none, a single change under which the
     /// search finds no violation. If the settings resemble a preset, only changes that its store offers count.
     #[must_use]
     pub fn remedy(&self, found: &Counterexample) -> Option<Remedy> {
         let faults: Vec<_> = self.faults.iter().copied().filter(|fault| *fault <= found.fault).collect();
         let goal = self.goal(found.property, &faults);
-        let (store, outages) = (Store::of(&self.setup), cost::outages(&self.lab(self.setup.clone())));
+        let store = self.store();
+        let outages = cost::outages(&self.lab(self.setup.clone()));
         let all = Change::all(&self.setup, store);
         let singles: Vec<Vec<Change>> = all.iter().map(|change| vec![*change]).collect();
         let pairs =
@@ -98,7 +105,7 @@ impl Search {
         found: &Counterexample,
         outages: &[Outage],
     ) -> Vec<Candidate> {
-        let is_cassandra = Store::of(&self.setup) == Some(Store::Cassandra);
+        let is_cassandra = self.store() == Some(Store::Cassandra);
         let mut candidates: Vec<Candidate> = Vec::new();
         for changes in all {
             let lab = self.lab(applied(&self.setup, changes));

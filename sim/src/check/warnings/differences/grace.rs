@@ -3,7 +3,7 @@
 
 use crate::check::noted::noted;
 use crate::history::snapshot::Snapshot;
-use crate::history::trace::{Op, OpKind, What};
+use crate::history::trace::{Op, OpKind};
 use crate::model::references::OpOutcome;
 use crate::model::vocabulary::lasting;
 use crate::recording::Recording;
@@ -23,7 +23,7 @@ pub(super) fn warning(recording: &Recording, snapshot: &Snapshot) -> Option<Stri
     let acts =
         trace.acts().filter(|(position, _)| (first_delete.start_at..=snapshot.position).contains(position));
     let restarts = acts.filter_map(|(position, event)| {
-        let What::Act { act, .. } = &event.what else { return None };
+        let act = event.act()?;
         Some((position, act.starts()?))
     });
     restarts.take(EXAMINED).find_map(|(position, node)| {

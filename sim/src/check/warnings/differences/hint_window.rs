@@ -2,7 +2,7 @@
 //! during which hints are written, and there the tombstone grace period limits a hint's age.
 
 use crate::history::snapshot::{NodeSnapshot, Snapshot};
-use crate::history::trace::{HintFact, HintRecord, What};
+use crate::history::trace::{HintFact, HintRecord};
 use crate::model::act::Act;
 use crate::model::vocabulary::lasting;
 use crate::recording::Recording;
@@ -17,7 +17,7 @@ pub(super) fn warning(recording: &Recording, snapshot: &Snapshot) -> Option<Stri
     let mut down_since = vec![None; setup.names.len()];
     for hint in trace.hints().iter().take_while(|hint| hint.position <= snapshot.position) {
         while let Some((_, event)) = acts.next_if(|(position, _)| *position <= hint.position) {
-            let What::Act { act, .. } = &event.what else { continue };
+            let Some(act) = event.act() else { continue };
             if let Act::Set(change) = act {
                 window = change.hint_window.unwrap_or(window);
             } else if let Act::Crash(node) = act {
@@ -54,7 +54,7 @@ pub(super) fn older_than_grace(recording: &Recording, position: u64) -> Option<S
     let mut stored = BTreeMap::new();
     for hint in trace.hints().iter().take_while(|hint| hint.position <= position) {
         while let Some((_, event)) = acts.next_if(|(at, _)| *at <= hint.position) {
-            if let What::Act { act: Act::Set(change), .. } = &event.what {
+            if let Some(Act::Set(change)) = event.act() {
                 tombstones = change.tombstones.unwrap_or(tombstones);
             }
         }

@@ -13,7 +13,6 @@ mod timestamps;
 mod writes;
 
 use crate::history::snapshot::Snapshot;
-use crate::history::trace::What;
 use crate::model::act::Act;
 use crate::model::preset::Store;
 use crate::model::setup::Setup;
@@ -45,7 +44,7 @@ pub fn differences(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
     let (mut config, mut acts, mut examined) = (setup.config.clone(), trace.acts().peekable(), false);
     for op in trace.requests().iter().take_while(|op| op.start_at <= snapshot.position) {
         while let Some((_, event)) = acts.next_if(|(position, _)| *position <= op.start_at) {
-            if let What::Act { act: Act::Set(change), .. } = &event.what {
+            if let Some(Act::Set(change)) = event.act() {
                 config = change.apply(&config);
             }
         }

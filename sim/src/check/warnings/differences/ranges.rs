@@ -3,7 +3,6 @@
 use crate::check::noted::noted;
 use crate::check::words;
 use crate::history::snapshot::Snapshot;
-use crate::history::trace::What;
 use crate::model::act::Act;
 use crate::recording::Recording;
 use ringside_core::node::plan::Change;
@@ -62,7 +61,7 @@ pub(super) fn warnings(recording: &Recording, snapshot: &Snapshot) -> [Option<St
 fn lowered_at(recording: &Recording) -> Option<u64> {
     let mut n = recording.setup().config.n;
     recording.trace().acts().find_map(|(position, event)| {
-        let What::Act { act: Act::Set(change), .. } = &event.what else { return None };
+        let Some(Act::Set(change)) = event.act() else { return None };
         let before = std::mem::replace(&mut n, change.n?);
         (n < before).then_some(position)
     })

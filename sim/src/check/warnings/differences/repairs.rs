@@ -1,7 +1,6 @@
 //! Our `repair` compares one node with each of its peers, at the same time. Cassandra's compares all pairs of replicas.
 
 use crate::check::noted::noted;
-use crate::history::trace::What;
 use crate::model::act::Act;
 use crate::recording::Recording;
 use ringside_core::version::Rules;
@@ -15,7 +14,7 @@ const EXAMINED: usize = 8;
 pub(super) fn warning(recording: &Recording, position: u64) -> Option<String> {
     let acts = recording.trace().acts().take_while(|(at, _)| *at <= position);
     let repairs = acts.filter_map(|(at, event)| {
-        let What::Act { act: Act::Repair(node), .. } = event.what else { return None };
+        let Some(&Act::Repair(node)) = event.act() else { return None };
         Some((node, at))
     });
     repairs.take(EXAMINED).find_map(|(node, began)| left_stale(recording, node, began, position))

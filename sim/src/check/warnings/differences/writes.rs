@@ -2,7 +2,7 @@
 //! its hints.
 
 use super::requests::Request;
-use crate::history::trace::{HintFact, MessageRecord, What};
+use crate::history::trace::{HintFact, MessageRecord};
 use crate::model::act::Act;
 use crate::model::references::OpOutcome;
 use ringside_core::{Kind, Level, Message, NodeId, Note, Quorum, Versions};
@@ -95,8 +95,7 @@ pub(super) fn hint_on_fallback(request: &Request<'_>) -> Option<String> {
         act.stops().is_some_and(|node| node == coordinator || node == hint.holder)
     };
     let mut later = trace.acts().filter(|(at, _)| (*stored..=position).contains(at));
-    let (fault, _) =
-        later.find(|(_, event)| matches!(&event.what, What::Act { act, .. } if separates(act)))?;
+    let (fault, _) = later.find(|(_, event)| matches!(event.act(), Some(act) if separates(act)))?;
     let since = trace.hints().range(trace.hints().partition_point(|record| record.position < *stored)..);
     let was_delivered = since.iter().take_while(|record| record.position < fault).any(|record| {
         (record.fact, record.holder, record.owner, &record.key)
