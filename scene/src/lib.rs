@@ -26,6 +26,7 @@ pub use draw::inks::Inks;
 pub use draw::palette::{Hues, Palette, Rgb, Theme};
 pub use draw::{board, hit, mark, runs};
 pub use facts::balance::instructive_salt;
+pub use facts::close_up::CloseUp;
 pub use facts::faults::fault_spans;
 pub use facts::latency::Latencies;
 pub use facts::load::{counted_since, load_duration, scripted_playing_time};
@@ -36,7 +37,7 @@ pub use mark::{Area, Ink, Mark, Point, Shape, Thing};
 pub use narration::{absence, explain, markdown, narrate, next, sift, survival, text, traffic, why};
 pub use story::{
     Answer, Beat, Chapter, Experiment, Gesture, Held, Holdings, Landmark, Opening, Outlook, Path, Performed,
-    Presentation, Report, Requirement, Scene, Story, Timeline, Waypoint, close_up,
+    Presentation, Report, Requirement, Scene, Story, Timeline, Waypoint,
 };
 pub use views::StageView;
 pub use views::charts::{latency as charts, quorum_table, staleness};
@@ -48,7 +49,9 @@ pub use views::ring::{layers as ring, legend, messages, overlap, stretch};
 
 use ringside_core::{Key, NodeId, RequestId, Time};
 use ringside_sim::lesson::Spot;
+use ringside_sim::trace::Origin;
 use ringside_sim::{Act, MessageId, NodeState, Op, Recording, Setup, Slice, Snapshot, Trace};
+use std::sync::Arc;
 
 /// A run at one position and one moment, with a selection.
 #[derive(Clone, Copy, Debug)]
@@ -86,6 +89,8 @@ pub struct Selection {
     pub asked: bool,
     /// Whether a question about the run is open. If so, the picture shows the facts but no verdicts.
     pub quiz: bool,
+    /// A close-up, which hides all requests but its own.
+    pub close_up: Option<Arc<CloseUp>>,
 }
 
 /// Width and height of a drawing, in CSS pixels.
@@ -199,16 +204,16 @@ impl<'a> View<'a> {
     #[must_use]
     pub fn op(&self) -> Option<&'a Op> {
         let selected = self.selection.request.and_then(|request| self.trace().op(request));
-        let waits = |op: &&Op| op.end_by(self.position).is_none() && !op.is_of_workload();
+        let waits = |op: &&Op| op.end_by(self.position).is_none() && self.shows(op);
         let has_begun = |op: &&Op| op.start_at <= self.position;
-        if let Some(close_up) = self.recording.close_up() {
-            let own = [close_up.subject(), close_up.first()].into_iter().filter_map(|it| self.trace().op(it));
+        if let Some(close_up) = self.close_up() {
+            let own = close_up.requests().rev().filter_map(|it| self.trace().op(it));
             return selected.into_iter().chain(own).find(has_begun);
         }
         selected.filter(has_begun).or_else(|| self.latest_manual()).or_else(|| {
             let last = self.begun().last()?;
             let waiting = || self.begun().iter().rev().take(Self::RECENT).find(waits);
-            if last.is_of_workload() { waiting().or(Some(last)) } else { Some(last) }
+            if !self.shows(last) { waiting().or(Some(last)) } else { Some(last) }
         })
     }
 
@@ -238,7 +243,7 @@ impl<'a> View<'a> {
     {
         match &self.selection.key {
             Some(key) => Some(key),
-            None if let Some(it) = self.recording.close_up() => Some(&self.trace().op(it.subject())?.key),
+            None if let Some(it) = self.close_up() => Some(&self.trace().op(it.subject())?.key),
             None if self.is_amid_many_keys() => None,
             None => self.lesson_key().or_else(|| self.key_of_request()).or_else(|| self.only_key()),
         }
@@ -271,7 +276,7 @@ impl<'a> View<'a> {
     }
 
     fn is_steady(&self, op: &Op) -> bool {
-        !op.is_of_workload() || self.selection.request == Some(op.request)
+        self.shows(op) || self.selection.request == Some(op.request)
     }
 
     /// The key of the request shown. A workload keeps to one key.
@@ -307,12 +312,8 @@ impl<'a> View<'a> {
     fn lesson_key(&self) -> Option<&'a Key> {
         let scenario = self.recording.scenario();
         let lesson = scenario.lesson.as_ref().filter(|_| self.selection.request.is_none())?;
-        let is_manual = |op: &Op| {
-            let mut acts = self.recording.acts().iter();
-            acts.any(|placed| matches!(&placed.act, Act::Operation(operation) if operation.id == op.id))
-        };
         let shown = self.op();
-        if shown.is_some_and(is_manual) {
+        if shown.is_some_and(|op| op.origin == Origin::Manual) {
             return None;
         }
         let reached = |spot: &Option<Spot>| {

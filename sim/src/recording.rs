@@ -6,7 +6,6 @@
 mod admit;
 mod background;
 mod branch;
-mod close_up;
 mod derived;
 mod ends;
 mod faults;
@@ -22,7 +21,6 @@ mod stops;
 mod twin;
 
 pub use crate::model::limits::{check_key, check_value};
-pub use close_up::CloseUp;
 pub(crate) use derived::Derivation;
 pub use ends::Effect;
 pub use loads::LoadPeriod;
@@ -123,7 +121,6 @@ pub struct Recording {
     /// The world after the last event of `trace`.
     head: World,
     finished: bool,
-    close_up: Option<CloseUp>,
     derived: Derived,
 }
 
@@ -169,7 +166,6 @@ impl Recording {
             room: Room::default(),
             head,
             finished: false,
-            close_up: None,
             derived: Derived::default(),
         }
     }
@@ -288,9 +284,9 @@ impl Recording {
         }
     }
 
-    /// Whether the run is over, and has not only been cut off: for its size, or as a close-up.
+    /// Whether the run is over, and has not only been cut off for its size.
     fn has_reached_its_end(&self) -> bool {
-        self.finished && !self.is_cut_short() && self.close_up.is_none()
+        self.finished && !self.is_cut_short()
     }
 
     /// Simulates at most `max_events` more events. Returns whether the run is over.
@@ -357,9 +353,6 @@ impl Recording {
     }
 
     fn advance(&mut self) -> bool {
-        if self.close_up.is_some() {
-            return false;
-        }
         let end_at = self.end_at();
         self.place_next();
         let sent = self.trace.messages().len();
@@ -453,9 +446,6 @@ impl Recording {
         let last =
             self.has_reached_its_end() && self.scenario().until.is_none() && snapshot.position == self.len();
         snapshot.over |= last;
-        if let Some(close_up) = &self.close_up {
-            snapshot.under_way.retain(|id| !close_up.hides(&self.trace, *id));
-        }
         snapshot
     }
 

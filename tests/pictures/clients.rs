@@ -3,6 +3,7 @@
 use ringside_sim::{Op, OpOutcome};
 
 use super::reading::succeeded;
+use super::reading::{Reading, client_of};
 use super::statement::{Rule, Subject, lists, parts};
 use super::verdict;
 
@@ -29,7 +30,7 @@ pub(crate) const RULES: &[Rule] = &[
 ];
 
 fn is_of(client: &str, op: &Op) -> bool {
-    client.to_lowercase().trim_start_matches("the ") == op.client.to_lowercase()
+    client.to_lowercase().trim_start_matches("the ") == client_of(op).to_lowercase()
 }
 
 /// Whether words such as `Alice’s put` name a request.
@@ -39,8 +40,8 @@ fn names(words: &str, op: &Op) -> bool {
 
 /// The latest request of a client, other than those that a close-up hides.
 pub(super) fn latest<'a>(subject: &Subject<'a>, client: &str) -> Option<&'a Op> {
-    let run = subject.reading.run;
-    let ops = run.trace().requests().iter().filter(|op| run.close_up().is_none_or(|it| it.has(op.request)));
+    let Reading { run, followed, .. } = subject.reading;
+    let ops = run.trace().requests().iter().filter(|op| followed.is_none_or(|it| it.contains(&op.request)));
     ops.filter(|op| op.start_at <= subject.reading.now.position).rfind(|op| is_of(client, op))
 }
 

@@ -6,10 +6,9 @@ use std::ops::Range;
 use ringside_core::{Kind, NodeId, Quorum, RequestId, Span, Time};
 use ringside_scene::text::rounded;
 use ringside_scene::{
-    Point, Presentation, Scene, Selection, Size, StageView, Story, Thing, View, Waypoint, close_up, messages,
+    CloseUp, Point, Presentation, Scene, Selection, Size, StageView, Story, Thing, View, Waypoint, messages,
 };
 use ringside_sim::lesson::Spot;
-use ringside_sim::warnings::unreached_steps;
 use ringside_sim::{NodeState, Op, OpOutcome, Recording};
 
 use super::drawn::texts;
@@ -69,7 +68,7 @@ pub(super) const RULES: &[Rule] = &[
     }),
     // The rules of the ring check the moment of the picture.
     ("Later writes have superseded {}.", |s, said| {
-        let end = Reading::at(s.reading.run, s.reading.run.len());
+        let end = at_the_end(s)?;
         let is_beaten = |write: &Op| end.writes(&write.key).iter().any(|later| end.beats(later, write));
         Some(items(said[0]).iter().all(|value| s.write(value).is_some_and(is_beaten)))
     }),
@@ -99,11 +98,15 @@ pub(super) const RULES: &[Rule] = &[
 ];
 
 fn subject<'a>(s: &Subject<'a>) -> Option<&'a Op> {
-    s.reading.run.trace().op(s.reading.run.close_up()?.subject())
+    s.reading.run.trace().op(s.reading.followed?[1])
 }
 
 fn first<'a>(s: &Subject<'a>) -> Option<&'a Op> {
-    s.reading.run.trace().op(s.reading.run.close_up()?.first())
+    s.reading.run.trace().op(s.reading.followed?[0])
+}
+
+fn at_the_end<'a>(s: &Subject<'a>) -> Option<Reading<'a>> {
+    Some(Reading::at(s.reading.run, CloseUp::of(s.reading.run, subject(s)?.request)?.end()))
 }
 
 /// Whether a sentence begins with the kind and the time of the close-up's request.
@@ -113,7 +116,7 @@ fn is_subject(s: &Subject<'_>, said: &[&str]) -> Option<bool> {
 }
 
 fn has_missed(s: &Subject<'_>, write: &Op) -> Option<bool> {
-    Some(Reading::at(s.reading.run, s.reading.run.len()).missed(subject(s)?).contains(&write))
+    Some(at_the_end(s)?.missed(subject(s)?).contains(&write))
 }
 
 /// Whether exactly these nodes have answered the get, and were down when a put that it missed began and ended.
@@ -168,9 +171,15 @@ const fn bar_of(op: &Op) -> u64 {
     (op.start.as_micros() - 1_000) / BAR
 }
 
-fn at<T>(run: &Recording, story: &Story, step: Waypoint, look: impl FnOnce(&Scene<'_>) -> T) -> T {
+fn at<T>(
+    run: &Recording,
+    story: &Story,
+    selection: &Selection,
+    step: Waypoint,
+    look: impl FnOnce(&Scene<'_>) -> T,
+) -> T {
     let spot = step.spot();
-    let (snapshot, selection) = (&run.snapshot(spot.position), &Selection::default());
+    let snapshot = &run.snapshot(spot.position);
     story.show_step(
         &View { recording: run, snapshot, position: spot.position, now: spot.at, selection },
         step,
@@ -203,8 +212,9 @@ fn rank(run: &Recording, op: &Op, by_latency: bool) -> (u8, Span) {
 /// Checks that each bar leads to a request of its own with its outcome, and returns the requests of the first row.
 fn check_bars(run: &Recording, position: u64, file: &str) -> Vec<RequestId> {
     let step = Waypoint::at(Spot { position, at: run.trace().time_of(position) });
-    let rows =
-        at(run, &Story::of(run), step, |scene| pointed_at(&scene.presented(Presentation::default().live())));
+    let rows = at(run, &Story::of(run), &Selection::default(), step, |scene| {
+        pointed_at(&scene.presented(Presentation::default().live()))
+    });
     let mut found_rows = rows.iter();
     for kind in [None, Some("put"), Some("get")] {
         let counts = |op: &&Op| match kind {
@@ -224,24 +234,30 @@ fn check_bars(run: &Recording, position: u64, file: &str) -> Vec<RequestId> {
     rows[0].clone()
 }
 
+/// The close-up of a request, its story, and the selection that shows it.
+fn select(run: &Recording, request: RequestId) -> (CloseUp, Story, Selection) {
+    let close_up = CloseUp::of(run, request).expect("it has ended");
+    let story = Story::of_close_up(run, &close_up);
+    let selection = Selection { close_up: Some(close_up.clone().into()), ..Selection::default() };
+    (close_up, story, selection)
+}
+
 /// Checks each step of a request's close-up, and that it shows no other request.
-fn check_close_up(whole: &Recording, request: RequestId, file: &str, findings: &mut Findings) {
-    let run = &close_up(whole, request).expect("it has ended");
-    let story = Story::of(run);
-    let (op, name) = (whole.trace().op(request).expect("it exists"), format!("request {}", request.0));
-    let own = BTreeSet::from([run.close_up().expect("it is one").first(), request]);
-    assert_eq!(own.len(), 1 + usize::from(is_stale(whole, op)), "{name} in {file}");
-    assert_eq!(run.trace().op(request).map(|it| &it.end), Some(&op.end), "{name} in {file}");
-    assert_eq!(run.digest(), whole.digest_at(run.len()));
-    assert_eq!(unreached_steps(run, run.len()), [], "its end is not that of the run: {name} in {file}");
+fn check_close_up(run: &Recording, request: RequestId, file: &str, findings: &mut Findings) {
+    let (close_up, story, selection) = select(run, request);
+    let (op, name) = (run.trace().op(request).expect("it exists"), format!("request {}", request.0));
+    let own = BTreeSet::from([close_up.first(), request]);
+    assert_eq!(own.len(), 1 + usize::from(is_stale(run, op)), "{name} in {file}");
 
     let file = &format!("the close-up of {name} of {file}");
-    findings.beats(&name, file, run, &story);
-    let start = Waypoint::start_of_close_up(run);
+    findings.beats(&name, file, run, &story, &selection);
+    let start = Waypoint::start_of_close_up(run, &close_up);
     for step in std::iter::successors(start, |step| story.step(run, *step, true, &[])) {
-        let reading = Reading::at(run, step.spot().position);
+        let followed = Some([close_up.first(), request]);
+        let reading = Reading { followed, ..Reading::at(run, step.spot().position) };
+        assert!(step.spot().position <= close_up.end(), "{step:?} in {file}");
         findings.place = format!("at {step:?} in {file}");
-        at(run, &story, step, |scene| {
+        at(run, &story, &selection, step, |scene| {
             let view = scene.view();
             let of_message = |id| run.trace().message(id).envelope.message.request();
             let mut shown: Vec<_> =
@@ -266,10 +282,7 @@ fn check_close_up(whole: &Recording, request: RequestId, file: &str, findings: &
                     reading.returned(op).iter().any(|it| it.dot.map(|d| d.1) > put.dot.map(|d| d.1))
                 };
                 let is_kept = |put: &Op| reading.writes(&op.key).iter().all(|it| !reading.beats(it, put));
-                let missed = run
-                    .trace()
-                    .op(run.close_up().expect("it is one").first())
-                    .filter(|it| it.request != request);
+                let missed = run.trace().op(close_up.first()).filter(|it| it.request != request);
                 let needs_cause =
                     end.outcome == OpOutcome::Ok && missed.is_some_and(|put| is_earlier(put) && is_kept(put));
                 let caption = scene.caption().whole();
@@ -372,11 +385,12 @@ fn a_few_bars_lead_to_a_request_with_their_outcome() {
 
 #[test]
 fn a_node_that_coordinates_after_its_own_probes_is_not_said_to_skip_a_replica_that_it_writes_to() {
-    let run = &close_up(&run(&generated(157..158).collect::<String>()), RequestId(54)).expect("it has ended");
-    let put = run.close_up().and_then(|it| run.trace().op(it.first())).expect("it has a first request");
+    let run = &run(&generated(157..158).collect::<String>());
+    let (close_up, story, selection) = select(run, RequestId(54));
+    let put = run.trace().op(close_up.first()).expect("it has a first request");
     let caption = |position| {
         let step = Waypoint::at(Spot { position, at: run.trace().time_of(position) });
-        at(run, &Story::of(run), step, |scene| StageView::RING.alternative(scene))
+        at(run, &story, &selection, step, |scene| StageView::RING.alternative(scene))
     };
     assert!(caption(put.start_at).contains("skips C"), "its probes leave out C");
     let coordinating = caption(put.coordinator.expect("it has succeeded").1);

@@ -77,7 +77,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use ringside_scene::compare::{Comparison, Progress};
-use ringside_scene::{Mark, Scene, Selection, StageView, Story, View, why};
+use ringside_scene::{CloseUp, Mark, Scene, Selection, StageView, Story, View, why};
 use ringside_sim::{Recording, ScenarioFile};
 
 use known::Illegible;
@@ -215,7 +215,7 @@ impl Findings {
         let mut run = Recording::open(parsed, Vec::new());
         run.run_story(4_000);
         let story = Story::of(&run);
-        self.beats(name, file, &run, &story);
+        self.beats(name, file, &run, &story, &Selection::default());
         // A story that never comes to rest is too long to compare.
         if run.finished() {
             self.comparison(name, &mut run, &story, versus);
@@ -224,14 +224,17 @@ impl Findings {
     }
 
     /// Checks the statements at each beat of a story, and the layouts at a few.
-    fn beats(&mut self, name: &str, file: &str, run: &Recording, story: &Story) {
-        let selection = &Selection::default();
+    fn beats(&mut self, name: &str, file: &str, run: &Recording, story: &Story, selection: &Selection) {
+        let close_up = selection.close_up.as_deref();
+        let end = close_up.map_or(run.len(), CloseUp::end);
+        let followed = close_up.map(|it| [it.first(), it.subject()]);
         let mut moments: Vec<u64> =
-            story.around(run.len()).0.iter().map(|beat| beat.position()).chain([run.len()]).collect();
+            story.around(end).0.iter().map(|beat| beat.position()).chain([end]).collect();
         moments.dedup();
         let every = moments.len().div_ceil(LAID_OUT);
         for (number, &position) in moments.iter().rev().enumerate() {
-            let (reading, now) = (Reading::at(run, position), run.trace().time_of(position));
+            let reading = Reading { followed, ..Reading::at(run, position) };
+            let now = run.trace().time_of(position);
             self.place = format!("at {now}, after {position} events, in:\n{file}");
             let view = View { recording: run, snapshot: &reading.now, position, now, selection };
             story.show(&view, false, |scene| {
@@ -264,7 +267,8 @@ impl Findings {
     fn statements(&mut self, scene: &Scene<'_>, reading: &Reading<'_>) {
         let (op, key) = (scene.view().op(), scene.view().key());
         let subject = Subject { reading, op, key, other: None };
-        let then = Reading::at(reading.run, scene.beat().position());
+        let then =
+            Reading { followed: reading.followed, ..Reading::at(reading.run, scene.beat().position()) };
         self.sentences(&scene.caption().whole(), &Subject { reading: &then, ..subject });
         self.sentences(&scene.about_key().caption().whole(), &subject);
         for shown in StageView::ALL.iter().filter(|shown| shown.empty(scene).is_none()) {

@@ -1,7 +1,7 @@
 //! A simple reading of a run's trace, for what the pictures state. It uses nothing of `ringside-scene`, and is slow where that
 //! is simpler.
 
-use ringside_core::{Key, Kind, Message, NodeId, Note, Siblings, Versions};
+use ringside_core::{Key, Kind, Message, NodeId, Note, RequestId, Siblings, Versions};
 use ringside_sim::trace::OpKind;
 use ringside_sim::{
     Act, Claim, Event, MessageRecord, NodeState, Op, OpOutcome, Recording, Snapshot, Verdict, What,
@@ -11,11 +11,18 @@ use ringside_sim::{
 pub(crate) struct Reading<'a> {
     pub(crate) run: &'a Recording,
     pub(crate) now: Snapshot,
+    /// The first request of a close-up, and its subject.
+    pub(crate) followed: Option<[RequestId; 2]>,
+}
+
+/// What a picture may call a request's client: its name or, in a close-up, `client 2` for `load1-client2`.
+pub(crate) fn client_of(op: &Op) -> String {
+    op.client.replace("load1-client", "client ")
 }
 
 impl<'a> Reading<'a> {
     pub(crate) fn at(run: &'a Recording, position: u64) -> Self {
-        Self { run, now: run.snapshot(position) }
+        Self { run, now: run.snapshot(position), followed: None }
     }
 
     /// The events so far, each with the position that it leads to.

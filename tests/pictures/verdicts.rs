@@ -330,8 +330,7 @@ fn came_back(reading: &Reading<'_>, get: &Op, delete: &Op) -> bool {
 fn missed_since(s: &Subject<'_>, name: Option<&str>, clause: &str) -> Option<bool> {
     let get = s.op?;
     // A close-up's caption has the causes that are otherwise only in the verdict.
-    let of_verdict =
-        s.reading.run.close_up().and_then(|_| super::verdict(&format!("Stale read: {clause}."), s));
+    let of_verdict = s.reading.followed.and_then(|_| super::verdict(&format!("Stale read: {clause}."), s));
     let is_true = |write: &&Op| {
         let is_cause = if clause == "the tombstone was collected" {
             came_back(s.reading, get, write)

@@ -56,7 +56,7 @@ fn play_close_up(deck: &mut Deck, activity: &Activity) {
         deck.go_to_start_of_close_up();
     }
     deck.playback.enter_request(&mut deck.run);
-    let end = Outcome::Reached(deck.run.recording().len());
+    let end = Outcome::Reached(deck.run.last_position());
     deck.playback.play_to(&mut deck.run, end, Motion::Plays);
 }
 
@@ -68,7 +68,7 @@ fn rests_when_settled(deck: &Deck, activity: &Activity) -> bool {
         && stage.view().is_none_or(|view| view == StageView::RING)
         && playback.speed().is_none()
         && (run.is_preloaded() || !run.recording().acts().is_empty())
-        && run.recording().finished()
+        && run.is_finished()
         && !run.story().at(u64::MAX).is_workload()
 }
 

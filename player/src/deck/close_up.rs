@@ -3,7 +3,7 @@
 use super::Deck;
 use crate::playback::Playback;
 use crate::refusal::Refusal;
-use crate::run::Branch;
+use crate::run::Focus;
 use crate::stage::Picture;
 use ringside_core::RequestId;
 use ringside_scene::{StageView, Waypoint};
@@ -21,7 +21,7 @@ pub(super) struct Waiting {
 /// A close-up that is not on the stage.
 #[derive(Debug)]
 pub(crate) struct CloseUp {
-    run: Branch,
+    focus: Focus,
     playback: Playback,
     view: Option<StageView>,
 }
@@ -39,14 +39,14 @@ impl Deck {
         if self.stage.comparison().is_some() || self.stage.tuning().is_some() || self.run.is_scripted() {
             return Err(Refusal::new("only a request of your own run can be stepped through"));
         }
-        let run = self
+        let focus = self
             .run
-            .close_up_of(request)
+            .focus_on(request)
             .ok_or_else(|| Refusal::new("only a request that has ended can be stepped through"))?;
         let mut playback = Playback::new();
         playback.set_speed(self.playback.speed());
         let view = self.stage.view().filter(|view| [StageView::RING, StageView::DATACENTERS].contains(view));
-        self.show_close_up(CloseUp { run, playback, view });
+        self.show_close_up(CloseUp { focus, playback, view });
         let recording = self.run.recording();
         let steps = recording.trace().op(request).map(|op| Waypoint::of_path(recording, op));
         if let Some(first) = steps.iter().flatten().next() {
@@ -55,13 +55,13 @@ impl Deck {
         Ok(())
     }
 
-    pub(crate) fn show_close_up(&mut self, CloseUp { run, playback, view }: CloseUp) {
+    pub(crate) fn show_close_up(&mut self, CloseUp { focus, playback, view }: CloseUp) {
         self.waiting = Some(Waiting {
             playback: std::mem::replace(&mut self.playback, playback),
             view: self.stage.view(),
             snapshot: self.run.snapshot(),
         });
-        self.run.swap_close_up(Some(run));
+        self.run.swap_focus(Some(focus));
         self.stage.show(Picture::Run);
         self.stage.set_view(view);
     }
@@ -71,7 +71,7 @@ impl Deck {
         let Waiting { mut playback, view, .. } = self.waiting.take()?;
         playback.set_speed(self.playback.speed());
         let left = CloseUp {
-            run: self.run.swap_close_up(None)?,
+            focus: self.run.swap_focus(None)?,
             playback: std::mem::replace(&mut self.playback, playback),
             view: self.stage.view(),
         };
@@ -80,7 +80,7 @@ impl Deck {
     }
 
     pub(crate) fn go_to_start_of_close_up(&mut self) {
-        if let Some(start) = Waypoint::start_of_close_up(self.run.recording()) {
+        if let Some(start) = self.run.first_step_of_close_up() {
             self.playback.go_to_waypoint(&mut self.run, start);
         }
     }

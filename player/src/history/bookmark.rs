@@ -84,7 +84,10 @@ impl Bookmark {
             link,
             picked: own.recording().picked().to_vec(),
             phase: deck.phase(),
-            request: run.recording().close_up().map(|close_up| close_up.name().to_owned()),
+            request: run
+                .close_up()
+                .and_then(|it| run.recording().trace().op(it.subject()))
+                .map(|op| op.id.clone()),
             within: run.is_close_up().then(|| run.place()),
             stop: None,
             key: None,
@@ -235,7 +238,7 @@ fn go_to_event(deck: &mut Deck, position: u64) {
     playback.head_for(run, To::Event(position));
     // A link names an event, not a time, if the next event is due at once, as at a stop where the reader has acted. The position alone
     // would leave the clock before the time of that stop, so it moves on to the stop's spot.
-    let next = position.saturating_add(1).min(run.recording().len());
+    let next = position.saturating_add(1).min(run.last_position());
     let spot = Spot { position, at: run.recording().trace().time_of(next) };
     if run.spots().contains(&Some(spot)) {
         run.move_to_spot(spot);

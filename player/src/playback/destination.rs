@@ -34,7 +34,7 @@ impl Playback {
                     break;
                 }
             }
-            if run.recording().finished() {
+            if run.is_finished() {
                 to.simulate_past_end(run);
             }
         }
@@ -61,7 +61,7 @@ impl Playback {
     pub(crate) fn look_ahead(&self, run: &mut Run, events: u64) -> bool {
         let has_lesson = run.recording().scenario().lesson.is_some();
         let enough = run.position() + if has_lesson { FARTHEST } else { AHEAD };
-        (self.is_seeking() || run.recording().len() < enough) && self.run_on(run, events)
+        (self.is_seeking() || run.last_position() < enough) && self.run_on(run, events)
     }
 
     /// Moves the clock towards its destination, as far as the run is simulated. Returns whether it had a destination.
@@ -84,7 +84,7 @@ impl Playback {
                 Some(next) => self.step_to(run, next),
                 None => {
                     // The next search begins where this one ended.
-                    *from = run.recording().len();
+                    *from = run.last_position();
                     self.go_to(run, *from);
                     self.notify(format!("No {} follows: this is the end of the run.", unit.name()));
                 }
@@ -93,7 +93,7 @@ impl Playback {
             To::End => self.go_to(run, u64::MAX),
             To::Time(time) => {
                 self.go_to(run, run.recording().position_at(*time));
-                let end = run.recording().ended();
+                let end = run.last_time();
                 run.move_to(run.position(), end.min(*time).as_micros() as f64);
                 if is_there && end < *time {
                     self.notify(format!("Nothing happens after {end}: this is the end of the run."));
@@ -110,7 +110,7 @@ impl Playback {
 impl To {
     fn is_simulated(self, run: &Run) -> bool {
         let recording = run.recording();
-        recording.finished()
+        run.is_finished()
             || match self {
                 // More events of the last simulated moment may follow.
                 Self::Time(time) => {
@@ -126,7 +126,7 @@ impl To {
 
     /// Simulates past the end of the run towards this destination, for at most [`Run::at_once`] events.
     fn simulate_past_end(self, run: &mut Run) {
-        let limit = run.recording().len() + run.at_once();
+        let limit = run.last_position() + run.at_once();
         let latest = |recording: &Recording| recording.trace().time_of(recording.len());
         let end = latest(run.recording());
         let falls_short = |recording: &Recording| match self {
@@ -135,7 +135,7 @@ impl To {
             Self::Event(position) => recording.len() < position && position <= limit,
             Self::Next(..) | Self::End => false,
         };
-        while run.recording().len() < limit && falls_short(run.recording()) && run.one_more() {}
+        while run.last_position() < limit && falls_short(run.recording()) && run.one_more() {}
     }
 
     /// The status while the run is simulated towards this destination.

@@ -48,5 +48,5 @@ pub(super) fn request_before(run: &Run, position: u64) -> Option<&Op> {
     run.action_at(position)?;
     let requests = run.recording().trace().requests();
     let latest = requests.range(..requests.partition_point(|op| op.start_at <= position)).last()?;
-    (latest.start_at < position && !latest.is_of_workload()).then_some(latest)
+    (latest.start_at < position && run.shows(latest)).then_some(latest)
 }

@@ -202,8 +202,7 @@ impl Playback {
         if let Some(hurry) = self.state.playing().and_then(|playing| playing.hurry) {
             return hurry;
         }
-        let recording = run.recording();
-        let end = recording.story_is_over().then(|| recording.len());
+        let end = run.is_complete().then(|| run.last_position());
         let Some(goal) = self.goal(run).map(|goal| goal.position).or(end) else { return Hurry::NONE };
         let mut from = run.spot();
         let mut pace = self.pace.clone();
@@ -213,7 +212,7 @@ impl Playback {
             let lasts: f64 = pace.legs.iter().map(|leg| leg.lasts).sum();
             total += lasts;
             essential += lasts * pace.essential;
-            from = Spot { position: pace.to, at: recording.trace().time_of(pace.to) };
+            from = Spot { position: pace.to, at: run.recording().trace().time_of(pace.to) };
             if from.position >= goal {
                 break;
             }
@@ -316,7 +315,7 @@ impl Playback {
     fn legs_from(&self, run: &Run, from: Spot, beat: &Beat, next: Option<Beat>) -> (Spot, Vec<Leg>) {
         let trace = run.recording().trace();
         let spot = |position| Spot { position, at: trace.time_of(position).max(from.at) };
-        let known = spot(next.map_or(run.recording().len(), |next| next.position()));
+        let known = spot(next.map_or(run.last_position(), |next| next.position()));
         let mut to =
             self.goal(run).filter(|goal| goal.position < known.position || next.is_none()).unwrap_or(known);
         // A lesson jumps over a long workload, since its point comes after that. Any run jumps over a long stretch without requests.

@@ -12,7 +12,7 @@ impl Playback {
             run.recording_mut().run_to_end();
             return self.go_to(run, u64::MAX);
         };
-        while run.recording().trace().time_of(run.recording().len()) <= until && run.go_beyond(1) {}
+        while run.recording().trace().time_of(run.last_position()) <= until && run.go_beyond(1) {}
         self.go_to(run, run.recording().position_at(until));
         run.move_to(run.position(), until.as_micros() as f64);
     }
@@ -31,7 +31,7 @@ impl Playback {
                 left -= 1;
                 continue;
             }
-            position = run.recording().len();
+            position = run.last_position();
             let finished = run.recording_mut().run(1);
             beyond = beyond.saturating_sub(finished.into());
             if finished && (beyond == 0 || !run.go_beyond(1)) {

@@ -71,8 +71,7 @@ impl Playback {
     pub(crate) fn advance(&mut self, run: &mut Run, verdicts: &Verdicts, frame_ms: f64) -> Advance {
         let before = run.position();
         let (reached, now) = self.place_after(run, frame_ms);
-        let at_end =
-            reached == run.recording().len() && (self.options.speed.is_some() || self.pace.is_over());
+        let at_end = reached == run.last_position() && (self.options.speed.is_some() || self.pace.is_over());
         let stop = self.stop_on_the_way(run, now).filter(|(_, spot)| spot.position <= reached);
         // Events beyond a stop have not happened yet, even if the frame would pass them.
         let reached = stop.map_or(reached, |(_, spot)| reached.min(spot.position));
@@ -112,10 +111,11 @@ impl Playback {
     fn place_after(&mut self, run: &Run, frame_ms: f64) -> (u64, f64) {
         let Some(speed) = self.options.speed else { return self.paced(run, frame_ms) };
         let recording = run.recording();
-        let position = |now: f64| recording.position_at(Time::from_micros(now as u64));
+        let position =
+            |now: f64| recording.position_at(Time::from_micros(now as u64)).min(run.last_position());
         let time = |position| recording.trace().time_of(position);
         let advanced = clock::advance(run.now(), frame_ms, speed, |now| {
-            let position = Some(position(now)).filter(|position| *position < recording.len())?;
+            let position = Some(position(now)).filter(|position| *position < run.last_position())?;
             Some((time(position).as_micros() as f64, time(position + 1).as_micros() as f64))
         });
         let reached = position(advanced.now);
@@ -128,9 +128,9 @@ impl Playback {
         self.halt();
         let position = run.position();
         let next = |run: &Run| unit.forward(run.recording().trace(), position);
-        let limit = run.recording().len() + run.at_once();
+        let limit = run.last_position() + run.at_once();
         // No request follows past the end of the run: nodes send none by themselves.
-        while unit != Unit::Request && next(run).is_none() && run.recording().len() < limit {
+        while unit != Unit::Request && next(run).is_none() && run.last_position() < limit {
             if !run.one_more() {
                 break;
             }
@@ -173,7 +173,7 @@ impl Playback {
     /// Says what the run waits for at the end of its story, or else `over`.
     fn report_end(&mut self, run: &Run, over: &str) {
         let recording = run.recording();
-        match recording.standstill().filter(|_| !recording.finished()) {
+        match recording.standstill().filter(|_| !run.is_finished()) {
             Some(Standstill::Held) => self.notify("Only held messages are left: release them, or play on."),
             // This is no notice, since the picture has it too.
             Some(Standstill::Down) => {
@@ -191,7 +191,7 @@ impl Playback {
     /// Stops the clock where `position` events have happened, or at the last simulated event if there are fewer.
     pub(crate) fn go_to(&mut self, run: &mut Run, position: u64) {
         self.stop();
-        let position = position.min(run.recording().len());
+        let position = position.min(run.last_position());
         run.move_to(position, run.recording().trace().time_of(position).as_micros() as f64);
         self.say("");
     }
@@ -210,7 +210,7 @@ impl Playback {
         let last_get =
             trace.requests().last().filter(|op| Some(op.start_at) == last_step && !op.kind.is_write());
         let answer = last_get.and_then(|op| op.end.as_ref()).map(|end| end.position);
-        let end = run.story().violation().or(answer).unwrap_or(run.recording().len());
+        let end = run.story().violation().or(answer).unwrap_or(run.last_position());
         let first_step = trace.act_positions().first().copied().unwrap_or(0);
         self.go_to(run, first_step);
         // `play_to` would jump over steps that all happen at one moment, as they can with R = W = 1.
@@ -245,7 +245,7 @@ pub(super) fn answer_between(run: &Run, before: u64, after: u64) -> Option<Strin
         let op = trace.op(*request)?;
         op.end.as_ref().filter(|end| before < end.position && end.position <= after)?;
         // A workload sends hundreds of requests a second, which the picture counts.
-        if op.is_of_workload() { None } else { how_it_ended(op) }
+        run.shows(op).then(|| how_it_ended(op))?
     };
     let mut requests = events.flat_map(|event| {
         let at_once = match &event.what {

@@ -2,6 +2,7 @@
 
 use ringside_core::{NodeId, Time};
 use ringside_scene::text;
+use ringside_sim::lesson::Spot;
 use ringside_sim::share::link::Place;
 use ringside_sim::vocabulary::SETTINGS;
 use ringside_sim::{Act, Deed, MessageId, Recording};
@@ -58,11 +59,9 @@ impl Branch {
         })
     }
 
-    /// The clock's place as a link encodes it: the time or, if only some events of that time have happened, the event count.
+    /// The clock's place as a link encodes it.
     pub(crate) fn place(&self) -> Place {
-        let time = Time::from_micros(self.now as u64);
-        let is_whole_moment = self.recording.position_at(time) == self.position;
-        if is_whole_moment { Place::Moment(time) } else { Place::Event(self.position) }
+        place(&self.recording, Spot { position: self.position, at: Time::from_micros(self.now as u64) })
     }
 
     pub(crate) const fn recording(&self) -> &Recording {
@@ -92,6 +91,11 @@ impl Branch {
             changes: 0,
         }
     }
+}
+
+/// A spot as a link encodes it: the time or, if only some events of that time have happened, the event count.
+pub(super) fn place(recording: &Recording, Spot { position, at }: Spot) -> Place {
+    if recording.position_at(at) == position { Place::Moment(at) } else { Place::Event(position) }
 }
 
 /// A short label for a manual action.

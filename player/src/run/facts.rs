@@ -1,6 +1,7 @@
 //! What the controls need to know about a run and the clock's place in it.
 
 use super::Run;
+use super::branch::place;
 use ringside_core::{Config, Detector, NodeId, RequestId, Value};
 use ringside_scene::{Performed, Selection, Thing};
 use ringside_sim::lesson::Stop;
@@ -45,7 +46,7 @@ impl Run {
     pub(crate) fn traffic_at(&self, position: u64) -> Option<u64> {
         let period = self.recording().load_period(position).filter(|period| period.covers(position))?;
         let is_manual = self.recording().own_acts().iter().any(|placed| placed.after + 1 == period.begins);
-        (is_manual && !self.is_scripted()).then_some(period.begins)
+        (is_manual && !self.is_scripted() && !self.is_close_up()).then_some(period.begins)
     }
 
     /// Whether the workload that begins at a position is a visitor's own, and not that of a lesson's task.
@@ -86,7 +87,7 @@ impl Run {
 
     /// See [`Branch::place`](super::Branch::place).
     pub(crate) fn place(&self) -> Place {
-        self.shown().place()
+        place(self.recording(), self.spot())
     }
 
     /// The key of the scenario's first request; without one, the first key that the file places or preloads.

@@ -14,6 +14,7 @@ pub(crate) mod verdicts;
 
 pub(crate) use branch::label;
 pub use branch::{Branch, Fork};
+pub(crate) use close_up::Focus;
 pub(crate) use facts::can_join;
 pub(crate) use mark::Mark;
 
@@ -45,8 +46,8 @@ pub(crate) struct Run {
     branches: Vec<Branch>,
     /// The index of the branch on the page.
     current: usize,
-    /// The close-up that stands in for that branch.
-    close_up: Option<Branch>,
+    /// The close-up of one of that branch's requests.
+    focus: Option<Focus>,
     /// The number of the next branch.
     next_id: u32,
     /// Incremented whenever the current recording is replaced, which invalidates the caches.
@@ -92,7 +93,7 @@ impl Run {
             file,
             branches: vec![Branch::new(0, "first run".to_owned(), recording)],
             current: 0,
-            close_up: None,
+            focus: None,
             next_id: 1,
             generation: 0,
             driver,
@@ -186,31 +187,22 @@ impl Run {
         &mut self.branches[self.current]
     }
 
-    /// The current branch, or the close-up in its place.
-    fn shown(&self) -> &Branch {
-        self.close_up.as_ref().unwrap_or_else(|| self.branch())
-    }
-
-    fn shown_mut(&mut self) -> &mut Branch {
-        self.close_up.as_mut().unwrap_or(&mut self.branches[self.current])
-    }
-
     pub(crate) fn recording(&self) -> &Recording {
-        &self.shown().recording
+        &self.branch().recording
     }
 
     /// The current recording, for a caller that simulates more of it.
     pub(crate) fn recording_mut(&mut self) -> &mut Recording {
-        &mut self.shown_mut().recording
+        &mut self.branch_mut().recording
     }
 
     pub(crate) fn position(&self) -> u64 {
-        self.shown().position
+        self.focus.as_ref().map_or(self.branch().position, |focus| focus.position)
     }
 
     /// The clock's time in simulated µs, with a fraction between events.
     pub(crate) fn now(&self) -> f64 {
-        self.shown().now
+        self.focus.as_ref().map_or(self.branch().now, |focus| focus.now)
     }
 
     pub(crate) fn time(&self) -> Time {
@@ -228,9 +220,12 @@ impl Run {
     }
 
     pub(crate) fn move_to(&mut self, position: u64, now: f64) {
-        let branch = self.shown_mut();
-        branch.position = position;
-        branch.now = now;
+        if let Some(focus) = &mut self.focus {
+            (focus.position, focus.now) = (position, now);
+        } else {
+            let branch = self.branch_mut();
+            (branch.position, branch.now) = (position, now);
+        }
     }
 
     pub(crate) fn move_to_spot(&mut self, spot: Spot) {
@@ -238,12 +233,12 @@ impl Run {
     }
 
     pub(crate) fn at_end(&self) -> bool {
-        self.position() == self.recording().len() && self.recording().story_is_over()
+        self.position() == self.last_position() && self.is_complete()
     }
 
     /// Whether all of the story is simulated. A run that waits for an action counts as complete: only gossip would follow.
     pub(crate) fn is_complete(&self) -> bool {
-        self.recording().story_is_over()
+        self.is_close_up() || self.recording().story_is_over()
     }
 
     /// Notes that the session has picked the coordinator of the last action, so that it is picked again on another ring.
@@ -299,7 +294,7 @@ impl Run {
 
     /// Simulates at most `events` more events of the story. Returns whether there was anything to simulate.
     pub(crate) fn run_on(&mut self, events: u64) -> bool {
-        let goes_on = events > 0 && !self.recording().story_is_over();
+        let goes_on = events > 0 && !self.is_complete();
         if goes_on {
             self.recording_mut().run_story(events);
         }
@@ -328,7 +323,9 @@ impl Run {
     /// Simulates past the end of the run, where nodes do only their routine work. Returns whether anything happened.
     pub(crate) fn go_beyond(&mut self, events: u64) -> bool {
         let before = self.recording().len();
-        self.recording_mut().run_on(events);
+        if !self.is_close_up() {
+            self.recording_mut().run_on(events);
+        }
         self.recording().len() > before
     }
 

@@ -8,6 +8,7 @@ use ringside_sim::{Cursor, Snapshot};
 use std::cell::{Ref, RefCell};
 use std::collections::VecDeque;
 use std::rc::Rc;
+use std::sync::Arc;
 
 /// The number of cached snapshots: the one where the clock stands, and those that an animation on its way there shows.
 const KEPT: usize = 4;
@@ -48,8 +49,11 @@ impl Run {
         snapshot
     }
 
-    /// The story of the simulated part of the run.
+    /// The story of a close-up, or else of the simulated part of the run.
     pub(crate) fn story(&self) -> Ref<'_, Story> {
+        if let Some(focus) = &self.focus {
+            return focus.story.borrow();
+        }
         let recording = self.recording();
         let cached = &self.cache.story;
         let is_current =
@@ -57,13 +61,17 @@ impl Run {
         // Borrow mutably only if the story is out of date: an enclosing scene may hold a borrow, but then the story is current.
         if !cached.borrow().as_ref().is_some_and(is_current) {
             let mut known = cached.borrow_mut();
-            match known.as_mut().filter(|(generation, _)| *generation == self.generation) {
-                Some((_, story)) => story.extend(recording),
-                None if self.lesson().is_some() => {
-                    *known = Some((self.generation, Story::unscripted(recording)));
+            let is_scripted = self.lesson().is_none();
+            let story = match known.take() {
+                Some((generation, mut story)) if generation == self.generation => {
+                    story.extend(recording);
+                    story
                 }
-                None => *known = Some((self.generation, Story::of(recording))),
-            }
+                Some((_, earlier)) => earlier.continued_in(recording, is_scripted),
+                None if is_scripted => Story::of(recording),
+                None => Story::unscripted(recording),
+            };
+            *known = Some((self.generation, story));
         }
         Ref::map(cached.borrow(), |known| &known.as_ref().expect("it was just read").1)
     }
@@ -79,6 +87,9 @@ impl Run {
     pub(crate) fn view<T>(&self, spot: Spot, selection: &Selection, look: impl FnOnce(&View<'_>) -> T) -> T {
         let recording = self.recording();
         let snapshot = self.snapshot_at(spot.position);
+        let close_up = self.focus.as_ref().map(|focus| Arc::clone(&focus.close_up));
+        let focused = close_up.is_some().then(|| Selection { close_up, ..selection.clone() });
+        let selection = focused.as_ref().unwrap_or(selection);
         look(&View { recording, snapshot: &snapshot, position: spot.position, now: spot.at, selection })
     }
 }

@@ -55,7 +55,7 @@ impl Moment {
     pub(crate) fn at_rest(run: &Run) -> Self {
         Self {
             generation: run.generation(),
-            length: run.recording().len(),
+            length: run.last_position(),
             ended: run.ended_requests(),
             position: run.position(),
             over: run.at_end() && !run.is_close_up(),

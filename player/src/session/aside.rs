@@ -76,7 +76,7 @@ impl Session {
 
     /// Whether the visitor has started a run with other fixed settings than the file's. A node that joins is no such change.
     fn has_other_cluster(&self) -> bool {
-        let [now, opened] = [self.own_recording().setup(), self.opened_file().setup()];
+        let [now, opened] = [self.recording().setup(), self.opened_file().setup()];
         now != opened && now.joiners <= opened.joiners
     }
 

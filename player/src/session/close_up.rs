@@ -8,12 +8,17 @@ use crate::history::bookmark::{Bookmark, go_to};
 use crate::intent::Intent;
 use crate::refusal::Refusal;
 use ringside_core::RequestId;
-use ringside_scene::{Selection, StageView, Waypoint, text};
+use ringside_scene::{CloseUp, Selection, StageView, text};
 
 impl Session {
     /// Whether the stage follows one request of the traffic. See [`Intent::CloseUp`].
     pub const fn is_close_up(&self) -> bool {
         self.deck.run.is_close_up()
+    }
+
+    /// The close-up that the stage follows.
+    pub fn close_up(&self) -> Option<&CloseUp> {
+        self.deck.run.close_up()
     }
 
     /// Whether the caption is about traffic, and offers to step through [one of its requests](ringside_scene::Scene::sample).
@@ -69,18 +74,20 @@ impl Session {
     /// Steps go by the story, since most events are those of hidden requests. `None` for a place outside the close-up.
     #[expect(clippy::wildcard_enum_match_arm, reason = "the other seeks are about the whole run")]
     fn seek_in_close_up(&self, seek: Seek) -> Option<Seek> {
-        let recording = self.recording();
-        let start = self.deck.run.start_of_close_up()?;
+        let run = &self.deck.run;
+        let start = run.start_of_close_up()?;
         match seek {
             Seek::Play | Seek::Pause | Seek::Waypoint(_) | Seek::Phase(_) | Seek::Timeline(_) => Some(seek),
             Seek::Next | Seek::Forward(_) => Some(Seek::Forward(None)),
             Seek::Back(_) => Some(Seek::Back(None)),
-            Seek::Start => Waypoint::start_of_close_up(recording).map(Seek::Waypoint),
-            Seek::End | Seek::TowardsEnd => Some(Seek::Position(recording.len())),
-            Seek::Position(to) | Seek::Event(to) => (start..=recording.len()).contains(&to).then_some(seek),
+            Seek::Start => run.first_step_of_close_up().map(Seek::Waypoint),
+            Seek::End | Seek::TowardsEnd => Some(Seek::Position(run.last_position())),
+            Seek::Position(to) | Seek::Event(to) => {
+                (start..=run.last_position()).contains(&to).then_some(seek)
+            }
             // A click on the Sequence view may be a little beside its requests.
             Seek::Time(time) => {
-                Some(Seek::Time(time.clamp(recording.trace().time_of(start), recording.ended())))
+                Some(Seek::Time(time.clamp(run.recording().trace().time_of(start), run.last_time())))
             }
             _ => None,
         }

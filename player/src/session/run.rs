@@ -52,9 +52,9 @@ impl Session {
         self.deck.run.recording()
     }
 
-    /// As [`Session::recording`], but the whole run also during a [close-up](Session::is_close_up).
-    pub fn own_recording(&self) -> &Recording {
-        self.deck.run.branch().recording()
+    /// The last position that the clock can reach so far: the end of a [close-up](Session::close_up), or else of the recording.
+    pub fn last_position(&self) -> u64 {
+        self.deck.run.last_position()
     }
 
     /// A number that changes whenever the current run is changed or replaced. Caches use it as a key.

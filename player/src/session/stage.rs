@@ -91,7 +91,7 @@ impl Session {
 
     /// Why [`Action::Remove`](crate::Action::Remove) is not possible for any node now, as sentences; `None` if it may be.
     pub fn obstacle_to_removal(&self) -> Option<String> {
-        members::obstacle_to_removal(self.own_recording(), &self.own_snapshot())
+        members::obstacle_to_removal(self.recording(), &self.own_snapshot())
     }
 
     /// Whether [`Action::Rejoin`](crate::Action::Rejoin) applies to a node.

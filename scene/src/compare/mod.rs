@@ -324,7 +324,7 @@ impl Comparison {
         let runs = [left, self.twin.run()];
         match (stop.ops(runs), action(left, stop.spots[0].position)) {
             (Some(ops), _) if is_moving => {
-                Sentence::new(format!("{}.", requests::asked(left.trace(), ops[0])), "")
+                Sentence::new(format!("{}.", requests::asked_by(left.trace(), &ops[0].client, ops[0])), "")
             }
             (Some(ops), _) => difference::of_request(runs, ops, &self.point.names),
             (None, Some(act)) if progress.stop > 0 => {

@@ -204,9 +204,10 @@ pub(crate) fn missed_since_last_get<'a>(recording: &'a Recording, get: &'a Op) -
 }
 
 /// Whether a get has begun while a write of its key was pending that came after `write`.
-pub(crate) fn races_with_later_write(trace: &Trace, get: &Op, write: &Op) -> bool {
-    let mut later = before(trace, &get.key, get.start_at).take_while(|op| op.start_at > write.start_at);
-    later.any(|op| op.kind.is_write() && !op.is_of_workload() && op.end_by(get.start_at).is_none())
+pub(crate) fn races_with_later_write(view: &View<'_>, get: &Op, write: &Op) -> bool {
+    let mut later =
+        before(view.trace(), &get.key, get.start_at).take_while(|op| op.start_at > write.start_at);
+    later.any(|op| op.kind.is_write() && view.shows(op) && op.end_by(get.start_at).is_none())
 }
 
 /// Whether `get` misses a write that the previous get of its key had returned, even if that write has not been acknowledged.

@@ -66,7 +66,7 @@ impl Beliefs {
     /// The beliefs for which the latest write skipped the replica that a message now replays its hint to. `None` if a fault has
     /// begun or ended since, which then explains the handoff.
     pub(crate) fn behind_handoff(view: &View<'_>, hint: &MessageRecord) -> Option<Self> {
-        let write = view.op().filter(|op| !op.is_of_workload() && !is_outdated(view, op))?;
+        let write = view.op().filter(|op| view.shows(op) && !is_outdated(view, op))?;
         carried(&hint.envelope.message, &write.key).filter(|versions| has(versions, write))?;
         Self::of(view, write, write.coordinator?.0).filter(|it| it.leaves_out(hint.envelope.to))
     }

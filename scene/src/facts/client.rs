@@ -41,8 +41,14 @@ fn recent_actions<'a>(view: &View<'a>) -> impl Iterator<Item = (u64, &'a Act, Op
 }
 
 /// The recent requests of scenario steps and of manual actions, the latest first. Requests of a workload are not included.
+/// A close-up has only its own.
 pub(crate) fn recent_requests<'a>(view: &View<'a>) -> impl Iterator<Item = &'a Op> + use<'a> {
-    recent_actions(view).filter_map(|(_, _, op)| op)
+    let view = *view;
+    let followed = view.close_up().into_iter().flat_map(|it| it.requests().rev());
+    let followed = followed.filter_map(move |request| view.trace().op(request));
+    let sent =
+        recent_actions(&view).filter_map(|(_, _, op)| op).take_while(move |_| view.close_up().is_none());
+    followed.filter(move |op| op.start_at <= view.position).chain(sent)
 }
 
 /// The latest request of each client other than the client of `own`, the latest first.

@@ -71,7 +71,7 @@ impl Grid {
     pub(crate) fn recent(&self, view: &View<'_>) -> Option<Range<u64>> {
         let bars = (RECENT.as_micros() / self.step.as_micros()).max(2);
         let begun = (self.ended_by(view.snapshot.at) + 1).min(self.bars);
-        view.recording.is_under_load(view.position).then(|| begun.saturating_sub(bars)..begun)
+        view.is_under_load().then(|| begun.saturating_sub(bars)..begun)
     }
 
     /// The times at which a shorter axis was full, before it doubled.

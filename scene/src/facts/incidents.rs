@@ -57,7 +57,7 @@ pub(crate) fn within(view: &View<'_>, times: &Range<Time>) -> Vec<Incident> {
     let mut incidents = faults(view);
     incidents.extend(settings(view).into_iter().filter(|it| it.from.at > times.start));
     // A fault after the last request was sent can still make it fail.
-    let last_answer = view.recording.load_period(view.position).and_then(|period| period.ends);
+    let last_answer = view.load_period().and_then(|period| period.ends);
     let end = last_answer.map(|position| view.trace().time_of(position).max(times.end));
     incidents.retain(|it| {
         end.is_none_or(|end| it.from.at < end)

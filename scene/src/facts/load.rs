@@ -26,9 +26,9 @@ impl Schedule {
         Self::between(trace, 0, position)
     }
 
-    /// The workloads that a view's timeline has, which are the [counted](counted_since) ones.
+    /// The workloads that a view's timeline has, which are the [counted](counted_since) ones. A close-up has none.
     pub(crate) fn shown(view: &View<'_>) -> Option<Self> {
-        Self::between(view.trace(), shown_since(view), view.position)
+        Self::between(view.trace(), shown_since(view), view.position).filter(|_| view.close_up().is_none())
     }
 
     fn between(trace: &Trace, since: u64, position: u64) -> Option<Self> {
@@ -148,10 +148,9 @@ pub(crate) fn has_more_to_send(recording: &Recording, position: u64, now: Time) 
         || !is_over && steps.any(|(index, step)| matches!(step.act, Act::Workload(_)) && !is_begun(index))
 }
 
-/// The workloads of a story, whether or not they have begun. They are no part of a close-up's story.
+/// The workloads of a story, whether or not they have begun.
 pub(crate) fn workloads(recording: &Recording) -> impl Iterator<Item = &Workload> {
-    let acts = actions(recording).filter(|_| recording.close_up().is_none());
-    acts.filter_map(|act| if let Act::Workload(load) = act { Some(load) } else { None })
+    actions(recording).filter_map(|act| if let Act::Workload(load) = act { Some(load) } else { None })
 }
 
 /// The workloads that have begun by a position.

@@ -5,6 +5,7 @@ pub(crate) mod balance;
 pub(crate) mod belief;
 pub(crate) mod cause;
 pub(crate) mod client;
+pub(crate) mod close_up;
 pub(crate) mod delivery;
 pub(crate) mod demand;
 pub(crate) mod descent;

@@ -92,7 +92,7 @@ impl<'a> Report<'a> {
                 && receiver.id != member
                 && !news.is_known(member, receiver)
         };
-        let in_flight = view.snapshot.under_way.iter().map(|id| trace.message(*id)).filter(is_awaited);
+        let in_flight = view.in_flight().map(|id| trace.message(*id)).filter(is_awaited);
         let all = news.told(trace, member, view.position).into_iter().chain(in_flight);
         all.map(|message| Self { message, counter: None, is_news: true }).collect()
     }

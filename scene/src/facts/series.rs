@@ -162,7 +162,7 @@ pub(crate) fn last_sample(view: &View<'_>, opposite: Option<&View<'_>>) -> Optio
 
 /// The times of [`Series::copies`].
 fn sampled_edges(view: &View<'_>, grid: &Grid) -> Vec<Time> {
-    let period = view.recording.load_period(view.position);
+    let period = view.load_period();
     let last_answer = period.and_then(|it| it.ends).filter(|end| *end <= view.position);
     let mut edges: Vec<Time> = match last_answer.map(|position| view.trace().time_of(position)) {
         Some(end) => (0..=grid.bars).map(|bar| grid.edge(bar).min(end)).collect(),

@@ -109,7 +109,7 @@ pub(crate) fn latest_action<'a>(view: &View<'a>) -> Option<(u64, &'a Act)> {
 }
 
 fn start_of_load(view: &View<'_>) -> u64 {
-    view.recording.load_period(view.position).map_or(0, |period| period.begins)
+    view.load_period().map_or(0, |period| period.begins)
 }
 
 impl Trouble {

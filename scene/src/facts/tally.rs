@@ -86,7 +86,7 @@ impl Tally {
     /// The tally at the view's position. Until the coordinator has the request, every replica that it will ask is
     /// awaited. `None` for a request that asks no replica.
     pub(crate) fn of(view: &View<'_>, op: &Op) -> Option<Self> {
-        let (coordinator, since) = op.coordinator?;
+        let (coordinator, since) = view.coordinator(op)?;
         let replicas = view.trace().preference(op, view.position)?.to_vec();
         if view.position < since {
             let asked = fan_out(view, op);

@@ -83,12 +83,12 @@ pub fn under_way(view: &View<'_>) -> Vec<(MessageId, Stand)> {
     let by_now =
         |id: &MessageId| view.trace().message(*id).fate.is_some_and(|fate| fate.position <= view.position);
     let recent = lost.range(..lost.partition_point(by_now));
-    let recent = recent.range(recent.len().saturating_sub(LOSSES)..);
+    let recent = recent.iter().rev().filter(|id| view.shows_message(**id)).take(LOSSES);
     let stand = |id: &MessageId| {
         let stand = Stand::of(view, view.trace().message(*id));
         (stand != Stand::Absent).then_some((*id, stand))
     };
-    let mut found: Vec<_> = view.snapshot.under_way.iter().chain(recent).filter_map(stand).collect();
+    let mut found: Vec<_> = view.in_flight().chain(recent).filter_map(stand).collect();
     by_number(&mut found, |(id, _)| u64::from(id.0));
     found
 }

@@ -20,8 +20,7 @@ pub(crate) fn of(view: &View<'_>) -> Option<Wait> {
 
 /// A new owner and a source that has not sent it its keys, while no transfer is in flight. The owner is waiting for a long timeout.
 pub(crate) fn unanswered(view: &View<'_>) -> Option<(NodeId, NodeId)> {
-    let mut in_flight =
-        view.snapshot.under_way.iter().map(|id| view.trace().message(*id).envelope.message.kind());
+    let mut in_flight = view.in_flight().map(|id| view.trace().message(*id).envelope.message.kind());
     if view.snapshot.config.timeout < LONG_TIMEOUT || in_flight.any(|kind| kind == Kind::Transfer) {
         return None;
     }

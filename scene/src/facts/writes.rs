@@ -99,7 +99,8 @@ pub(crate) fn to_come<'a>(view: &View<'a>, key: &Key, most: usize) -> Vec<Write<
     let ops = view.trace().ops();
     // A write that has begun may still be on its way to its coordinator.
     let first = ops.partition_point(|op| op.start_at <= view.position).saturating_sub(most);
-    let is_ahead = |op: &&Op| op.key == *key && op.dot.is_some_and(|(_, since)| since > view.position);
+    let ahead = view.position + 1..=view.end().position;
+    let is_ahead = |op: &&Op| op.key == *key && op.dot.is_some_and(|(_, since)| ahead.contains(&since));
     let order = view.recording.write_order();
     let write = |op: &'a Op| Write {
         op,

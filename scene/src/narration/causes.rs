@@ -92,12 +92,12 @@ impl Beliefs {
 impl SiblingCause<'_> {
     /// The cause as a clause: `the client had not seen Bob’s rice`.
     pub(crate) fn clause(&self, view: &View<'_>) -> String {
-        self.clause_about(&self.kept_write(view))
+        self.clause_about(view, &self.kept_write(view))
     }
 
     /// The same clause, with `kept` as the name of the earlier write.
-    pub(crate) fn clause_about(&self, kept: &str) -> String {
-        self.clause_with(kept, "")
+    pub(crate) fn clause_about(&self, view: &View<'_>, kept: &str) -> String {
+        self.clause_with(view, kept, "")
     }
 
     /// The cause as a sentence. If the caption is about another request than the later write, its `subject`, the sentence names
@@ -108,15 +108,15 @@ impl SiblingCause<'_> {
             OpKind::Put(value) => format!(" when putting {}", text::value(view.trace(), value.as_str())),
             OpKind::Delete | OpKind::Get => " when deleting".to_owned(),
         };
-        let cause = text::opening(view, &self.clause_with(&self.kept_write(view), &occasion));
+        let cause = text::opening(view, &self.clause_with(view, &self.kept_write(view), &occasion));
         // Beside "6 siblings", "both" would seem to miscount them.
         let has_more = newest(view.snapshot, &self.write.key).versions().len() > 2;
         format!("{cause}, so {}.", if has_more { "that is kept too" } else { "both are kept" })
     }
 
     /// `occasion` is empty, or names the later write: ` when putting tea`.
-    fn clause_with(&self, kept: &str, occasion: &str) -> String {
-        let client = text::client(&self.write.client);
+    fn clause_with(&self, view: &View<'_>, kept: &str, occasion: &str) -> String {
+        let client = text::client(view.client(&self.write.client));
         match self.reason {
             Reason::Unseen => format!("{client} had not seen {kept}{occasion}"),
             Reason::Unacknowledged => format!("{client} had no ack for {kept}{occasion}"),
@@ -139,13 +139,13 @@ impl SiblingCause<'_> {
         let kept = self.kept;
         let is_of_other = kept.client != self.write.client
             && !kept.is_preloaded()
-            && Client::of(&kept.client) != Client::OfWorkload;
+            && Client::of(view.client(&kept.client)) != Client::OfWorkload;
         match &kept.kind {
             _ if !is_of_other => text::written(view.trace(), kept),
             OpKind::Put(_) => {
-                format!("{}’s {}", text::client(&kept.client), text::written(view.trace(), kept))
+                format!("{}’s {}", text::client(view.client(&kept.client)), text::written(view.trace(), kept))
             }
-            OpKind::Delete | OpKind::Get => format!("{}’s delete", text::client(&kept.client)),
+            OpKind::Delete | OpKind::Get => format!("{}’s delete", text::client(view.client(&kept.client))),
         }
     }
 }
@@ -153,11 +153,11 @@ impl SiblingCause<'_> {
 impl Resolution<'_> {
     /// The sentence for the caption of `write`. A get that returns siblings is expected to lead to their resolution, but a reader
     /// has to be told that the answer to a write brings a context too.
-    pub(crate) fn sentence(&self, write: &Op) -> String {
+    pub(crate) fn sentence(&self, view: &View<'_>, write: &Op) -> String {
         let Self { siblings, seen_in } = self;
         let superseded = format!("It supersedes the {siblings} siblings");
         let sentence = if seen_in.kind.is_write() && seen_in.client == write.client {
-            let (client, kind) = (text::client(&write.client), seen_in.kind.name());
+            let (client, kind) = (text::client(view.client(&write.client)), seen_in.kind.name());
             format!("{superseded}, which {client} saw in the ack of the last {kind}.")
         } else {
             format!("{superseded}.")

@@ -109,6 +109,7 @@ pub(crate) fn joined(parts: impl IntoIterator<Item = String>, separator: &str) -
 
 /// The name to draw for a client. The default client and the clients of a workload get labels that the author can replace.
 pub(crate) fn client(view: &View<'_>, name: &str) -> String {
+    let name = view.client(name);
     match Client::of(name) {
         Client::Usual => view.word("client"),
         Client::OfWorkload => view.word("workload"),

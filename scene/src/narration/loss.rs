@@ -42,7 +42,7 @@ impl Loss {
             return format!("The preloaded {value} is lost.");
         }
         let what = if write.kind == OpKind::Delete { "delete".to_owned() } else { format!("put of {value}") };
-        format!("{}’s {what} was acknowledged, and is lost.", text::client_first(&write.client))
+        format!("{}’s {what} was acknowledged, and is lost.", text::client_first(view.client(&write.client)))
     }
 
     fn beginning_with(&self, first: &str) -> String {

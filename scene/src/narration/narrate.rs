@@ -96,7 +96,7 @@ fn other_request(view: &View<'_>, event: &Event) -> String {
     };
     match (request.and_then(|request| view.trace().op(request)), view.op()) {
         (Some(op), Some(shown)) if op.request != shown.request && view.key() == Some(&shown.key) => {
-            let whose = |op: &Op| format!("{}’s {}", text::client(&op.client), op.kind.name());
+            let whose = |op: &Op| format!("{}’s {}", text::client(view.client(&op.client)), op.kind.name());
             let same_client = whose(op) == whose(shown);
             let name = |op: &Op| if same_client { op.id.clone() } else { whose(op) };
             format!("That was {}; the picture shows {}.", name(op), name(shown))

@@ -1,8 +1,9 @@
 //! The filter of the event log: selects the events about a node, a key or a mechanism.
 
+use crate::facts::close_up::CloseUp;
 use crate::facts::request_of;
 use ringside_core::{Key, Kind, Message, NodeId, Note, RequestId, Transfer, Wake};
-use ringside_sim::{Act, Event, Recording, Trace, What};
+use ringside_sim::{Act, Event, Trace, What};
 
 /// Which events to show. A field that is `None` matches every event.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -224,10 +225,16 @@ impl Sifted {
     }
 
     /// As [`Sifted::follow`], for a close-up: without the events of the requests that it hides.
-    pub fn follow_close_up(&mut self, run: u64, recording: &Recording, filter: &Filter) -> &[u64] {
-        let trace = recording.trace();
-        let is_hidden = |request| recording.close_up().is_some_and(|close_up| !close_up.has(request));
-        self.follow_among(run, trace, filter, |event| !request_of(trace, event).is_some_and(is_hidden))
+    pub fn follow_close_up(
+        &mut self,
+        run: u64,
+        trace: &Trace,
+        close_up: &CloseUp,
+        filter: &Filter,
+    ) -> &[u64] {
+        let is_shown = |event: &Event| request_of(trace, event).is_none_or(|request| close_up.has(request));
+        let all = self.follow_among(run, trace, filter, is_shown);
+        &all[..all.partition_point(|position| *position <= close_up.end())]
     }
 
     fn follow_among(
@@ -307,7 +314,7 @@ mod tests {
         let trace = run.recording.trace();
         let filter = Filter { topic: Some(Topic::Requests), ..Filter::default() };
         let mut sifted = Sifted::default();
-        let mut early = Recording::open(run.recording.file().clone(), Vec::new());
+        let mut early = ringside_sim::Recording::open(run.recording.file().clone(), Vec::new());
         early.run(3);
         let early = early.trace();
         assert_eq!(sifted.follow(0, early, &filter), [1]);

@@ -63,7 +63,8 @@ pub fn capital(text: &str) -> String {
 /// A clause as the beginning of a sentence. The name of a node stays as it was typed, and so does a client such as `web-shop`.
 pub(crate) fn opening(view: &View<'_>, clause: &str) -> String {
     let word = clause.split([' ', '’', ',']).next().unwrap_or_default();
-    let is_client = || view.trace().requests().iter().rev().take(View::RECENT).any(|op| op.client == word);
+    let is_client =
+        || view.trace().requests().iter().rev().take(View::RECENT).any(|op| view.client(&op.client) == word);
     let is_name = view.setup().node(word).is_some() || client_first(word) == word && is_client();
     if is_name { of_node(clause.to_owned()) } else { capital(clause) }
 }

@@ -29,7 +29,7 @@ pub(crate) fn of_toll(toll: &Toll) -> Vec<String> {
 
 /// The caption of a workload at rest.
 pub(crate) fn caption(view: &View<'_>, toll: &Toll, slow: Option<&SlowRequests>) -> Sentence {
-    let is_running = view.recording.is_under_load(view.position);
+    let is_running = view.is_under_load();
     let mut sentences = outcomes(toll);
     sentences.extend(slow.map(|slow| {
         let [part, all] = [slow.of_slow_nodes, slow.all].map(grouped);

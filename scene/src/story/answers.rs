@@ -31,13 +31,13 @@ impl Scene<'_> {
             let ended = op.end_by(view.position).is_some();
             let key = (view.key() != Some(&op.key)).then(|| format!(" ({})", text::brief(op.key.as_str())));
             Answer {
-                client: text::capital(&text::clipped(&op.client, LONGEST_CLIENT)),
+                client: text::capital(&text::clipped(view.client(&op.client), LONGEST_CLIENT)),
                 request: request(view.trace(), op) + &key.unwrap_or_default(),
                 result: if ended { result(view.recording, op) } else { "pending".to_owned() },
                 alarm: ended && Flaw::of(view.recording, op).is_some_and(Flaw::is_alarm),
             }
         };
-        let own = view.begun().iter().rev().filter(|op| !op.is_of_workload());
+        let own = view.begun().iter().rev().filter(|op| view.shows(op));
         let mut answers: Vec<Answer> = own.take(most).map(answer).collect();
         answers.reverse();
         answers

@@ -159,6 +159,7 @@ impl Story {
         let beat = &self.beats[at];
         match (beat.subject, action(recording, beat), first) {
             (.., None) => true,
+            _ if beat.sends_request(trace) => true,
             (_, None, _) if beat.is_outshone => false,
             // Under a visitor's workload, a chapter lasts from one action to the next.
             (_, None, Some(first)) if first.is_live() && (beat.is_live() || beat.is_workload()) => false,

@@ -1,9 +1,10 @@
-//! The story of a *close-up*: one request of a workload, which is told as a scripted request is. See [`Recording::single_out`].
+//! The story of a *close-up*: one request of a workload, which is told as a scripted request is. See [`CloseUp`].
 
 use super::path::Phase;
 use super::requests::quorum_met;
 use super::{Scene, Subject, Waypoint};
 use crate::View;
+use crate::facts::close_up::CloseUp;
 use crate::facts::hidden_causes::{has_heard_only_absent, missed_write};
 use crate::facts::load::shown_since;
 use crate::facts::sample;
@@ -14,22 +15,13 @@ use crate::narration::close_up::{
 };
 use crate::narration::narrate::Sentence;
 use ringside_core::RequestId;
-use ringside_sim::recording::CloseUp;
 use ringside_sim::{Op, Recording};
 
-/// The close-up of a request. That of a stale get begins with the write that it missed. `None` unless the request has ended.
-#[must_use]
-pub fn close_up(recording: &Recording, request: RequestId) -> Option<Recording> {
-    let missed = missed_write(recording, recording.trace().op(request)?);
-    recording.single_out(request, missed.map(|write| write.request))
-}
-
 impl Waypoint {
-    /// The first step of a close-up; `None` for any other run.
+    /// The first step of a close-up.
     #[must_use]
-    pub fn start_of_close_up(recording: &Recording) -> Option<Self> {
-        let first = recording.trace().op(recording.close_up()?.first())?;
-        Self::of_path(recording, first).first().copied()
+    pub fn start_of_close_up(recording: &Recording, close_up: &CloseUp) -> Option<Self> {
+        Self::of_path(recording, recording.trace().op(close_up.first())?).first().copied()
     }
 }
 
@@ -48,7 +40,7 @@ impl Scene<'_> {
     #[must_use]
     pub fn sample(&self) -> Option<RequestId> {
         let view = &self.view;
-        let is_live = self.beat.is_live() && view.recording.is_under_load(view.position);
+        let is_live = self.beat.is_live() && view.is_under_load();
         let action = latest_action(view).filter(|_| is_live);
         sample::since(view, action).filter(|_| self.is_about_traffic()).map(|op| op.request)
     }
@@ -76,7 +68,7 @@ impl Scene<'_> {
     /// At the answer to a close-up's write, a sentence on those of its values that the nodes no longer have: its own, and those that
     /// the `cause` of its siblings names. `None` without any.
     pub(crate) fn superseded_writes(&self, cause: Option<SiblingCause<'_>>) -> Option<String> {
-        self.view.recording.close_up().filter(|_| matches!(self.phase, None | Some((_, Phase::Answer))))?;
+        self.view.close_up().filter(|_| matches!(self.phase, None | Some((_, Phase::Answer))))?;
         let write = self.answered_request().filter(|op| op.kind.is_write())?;
         let mut named = cause.map(|cause| vec![cause.kept, cause.write]).unwrap_or_default();
         named.retain(|other| other.request != write.request);

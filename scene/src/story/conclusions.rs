@@ -100,8 +100,8 @@ fn overlaps(view: &View<'_>) -> Option<bool> {
 
 /// The conclusion for a get that missed the put before it.
 fn stale(view: &View<'_>, put: &Op, get: &Op) -> Sentence {
-    let writer = text::client(&put.client);
-    let reader = text::client(&get.client);
+    let writer = text::client(view.client(&put.client));
+    let reader = text::client(view.client(&get.client));
     let found = if Reply::of(get) == Some(Reply::Found(Vec::new())) { "nothing" } else { "an old value" };
     let rest = match view.recording.staleness(put, get) {
         Some(Staleness::Fallback { fallback, .. }) => {
@@ -170,8 +170,8 @@ fn fresh(view: &View<'_>, put: &Op, get: &Op) -> Option<Sentence> {
     if !is_returned || Harm::of_read_repair(view, get).is_some() {
         return None;
     }
-    let writer = text::client(&put.client);
-    let reader = text::client_first(&get.client);
+    let writer = text::client(view.client(&put.client));
+    let reader = text::client_first(view.client(&get.client));
     if cause::overlap(put, get).is_empty() {
         return Some(Sentence::new(
             format!("{reader} read {writer}’s put."),

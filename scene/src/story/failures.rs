@@ -46,5 +46,5 @@ fn cause(view: &View<'_>, op: &Op) -> String {
 
 /// The causes that precede a close-up. Any other story has shown them.
 fn earlier_causes(view: &View<'_>, op: &Op) -> String {
-    view.recording.close_up().and_then(|_| close_up::of_failure(view, op)).unwrap_or_default()
+    view.close_up().and_then(|_| close_up::of_failure(view, op)).unwrap_or_default()
 }

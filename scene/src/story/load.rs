@@ -83,7 +83,7 @@ impl Scene<'_> {
         let has_other_subject =
             self.gesture.is_some() || self.has_worst_case || self.phase.is_some() || view.selection.quiz;
         let awaits_answer =
-            || view.op().is_some_and(|op| !op.is_of_workload() && op.end_by(view.position).is_none());
+            || view.op().is_some_and(|op| view.shows(op) && op.end_by(view.position).is_none());
         let is_violation = self.story.shown_violation().is_some_and(|it| it.position == self.beat.position);
         !has_other_subject
             && (self.beat.is_workload() || self.beat.is_under_load() && !is_violation && !awaits_answer())

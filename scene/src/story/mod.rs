@@ -6,6 +6,7 @@
 
 pub(crate) mod answers;
 pub(crate) mod background;
+mod branches;
 pub(crate) mod chapters;
 mod close_up;
 pub(crate) mod conclusions;
@@ -39,7 +40,6 @@ mod waypoints;
 
 pub use answers::Answer;
 pub use chapters::{Chapter, Timeline};
-pub use close_up::close_up;
 pub use experiment::{Experiment, Performed};
 pub use gesture::Gesture;
 pub use holdings::{Held, Holdings};
@@ -55,6 +55,7 @@ pub use waypoints::Waypoint;
 
 use crate::facts::answer::Flaw;
 use crate::facts::balance::Curve;
+use crate::facts::close_up::CloseUp;
 use crate::facts::demand::{Keys, Revision};
 use crate::facts::exchange::exchange_of;
 use crate::facts::harm::Harm;
@@ -67,6 +68,7 @@ use crate::facts::recovery::Tiding;
 use crate::facts::replicas::Replicas;
 use crate::facts::rows::Rows;
 use crate::facts::slow_requests::SlowRequests;
+use branches::Milestones;
 use load::{Load, Prominence};
 use loss::SilentLoss;
 use reader::Reader;
@@ -88,6 +90,10 @@ pub struct Story {
     /// The reader's state at the last event whose beat is final, and the number of beats up to there. [`Story::extend`] finds the
     /// later beats again, since they may depend on events that were not simulated yet.
     resume: (Reader, usize),
+    /// Earlier states of the reader, from which the story of a branch goes on.
+    milestones: Milestones,
+    /// Whether it is the story of a close-up, which does not grow with the run.
+    is_close_up: bool,
     /// The violation that the scenario expects, if the run is a counterexample. It is known once the run is over.
     pub(crate) violation: Option<Violation>,
     /// The writes that are lost at that violation.
@@ -176,11 +182,27 @@ impl Story {
         Self::read(recording, false)
     }
 
+    /// The story of a close-up.
+    #[must_use]
+    pub fn of_close_up(recording: &Recording, close_up: &CloseUp) -> Self {
+        let mut story = Self { read: close_up.end(), is_close_up: true, ..Self::unread(recording, false) };
+        story.beats.extend(Reader::new(recording.setup(), false).read_close_up(recording, close_up));
+        story
+    }
+
     fn read(recording: &Recording, scripted: bool) -> Self {
-        let mut story = Self {
+        let mut story = Self::unread(recording, scripted);
+        story.extend(recording);
+        story
+    }
+
+    fn unread(recording: &Recording, scripted: bool) -> Self {
+        Self {
             beats: vec![Beat::START],
             read: 0,
             resume: (Reader::new(recording.setup(), scripted), 1),
+            milestones: Milestones::default(),
+            is_close_up: false,
             violation: None,
             expected_loss: Memo::default(),
             loss: SilentLoss::NotSearched,
@@ -204,29 +226,21 @@ impl Story {
             requested_keys: Memo::default(),
             findings: Findings::default(),
             stills: Stills::default(),
-        };
-        story.extend(recording);
-        story
+        }
     }
 
     /// Whether the story has read every event that has been simulated.
     #[must_use]
     pub const fn covers(&self, recording: &Recording) -> bool {
-        self.read == recording.len()
+        self.is_close_up || self.read == recording.len()
     }
 
     /// Reads the events that have been simulated since the story was last extended.
     pub fn extend(&mut self, recording: &Recording) {
-        if let Some(close_up) = recording.close_up() {
-            self.beats.truncate(1);
-            self.beats.extend(Reader::new(recording.setup(), false).read_close_up(recording, close_up));
-        } else {
-            self.read_on(recording);
+        if self.is_close_up {
+            return;
         }
         self.read = recording.len();
-    }
-
-    fn read_on(&mut self, recording: &Recording) {
         let known = self.shown_violation().map(|violation| violation.position);
         self.violation = self.violation.take().or_else(|| Violation::of_counterexample(recording));
         if self.violation.is_none() && matches!(self.loss, SilentLoss::NotSearched) {
@@ -246,10 +260,12 @@ impl Story {
         if let Some(position) = found {
             *reader = reader.restarted(recording.setup(), position, prominence);
             *certain = 1;
+            self.milestones = Milestones::default();
         }
         self.beats.truncate(*certain);
         while reader.is_certain(recording) {
             self.beats.extend(reader.next(recording));
+            self.milestones.pass(recording, reader, self.beats.len());
         }
         *certain = self.beats.len();
         if reader.position < recording.len() {
@@ -374,6 +390,11 @@ impl Beat {
         matches!(self.subject, Subject::Recovery(_))
     }
 
+    /// Whether the beat's event is the sending of the request that it is about. In a close-up, that may be a workload's.
+    fn sends_request(&self, trace: &Trace) -> bool {
+        matches!(self.subject, Subject::Request(request) if trace.op(request).is_some_and(|op| op.start_at == self.position))
+    }
+
     /// Whether the beat's event compares one level of two Merkle trees.
     #[must_use]
     pub(crate) fn compares_hashes(&self, trace: &Trace) -> bool {
@@ -387,7 +408,7 @@ impl Beat {
     #[must_use]
     pub fn prepares(&self, trace: &Trace, next: &Self) -> bool {
         let acts = |beat: &Self| {
-            trace.event(beat.position).is_none_or(|event| matches!(event.what, What::Act { .. }))
+            beat.sends_request(trace) || trace.event(beat.position).is_none_or(|event| event.act().is_some())
         };
         self.say.is_none()
             && acts(self)

@@ -103,7 +103,7 @@ impl Opening {
         let op =
             view.trace().op(request).filter(|op| is_of_opening(view.recording, op) && is_simple(view, op))?;
         let node = view.name(op.via);
-        let asked = format!("{}.", requests::asked(view.trace(), op));
+        let asked = format!("{}.", requests::asked(view, op));
         let need = op.end.as_ref()?.replies.len();
         let others = text::few(view, &delivery::fan_out(view, op));
         let (lead, rest) = match (op.kind.is_write(), phase) {

@@ -145,7 +145,7 @@ impl Scene<'_> {
 /// the client asked, an empty list, and 0.
 fn coordination(view: &View<'_>, op: &Op) -> (NodeId, Vec<NodeId>, usize) {
     let progress =
-        op.coordinator.and_then(|(_, position)| Progress::outline(&View { position, ..*view }, op));
+        view.coordinator(op).and_then(|(_, position)| Progress::outline(&View { position, ..*view }, op));
     progress.map_or((op.via, Vec::new(), 0), |progress| {
         (progress.coordinator, progress.slots.iter().map(|slot| slot.node).collect(), progress.need as usize)
     })
@@ -172,7 +172,7 @@ fn why_coordinator(view: &View<'_>, op: &Op) -> String {
 /// The line of one phase in a request's path. Unless the phase `is_reached`, the line does not reveal the outcome.
 fn line(view: &View<'_>, op: &Op, phase: Phase, is_reached: bool) -> String {
     let (node, replicas, need) = coordination(view, op);
-    let client = text::client_first(&op.client);
+    let client = text::client_first(view.client(&op.client));
     let coordinator = view.name(node);
     let flaw = Flaw::of(view.recording, op).filter(|_| is_reached && phase == Phase::Answer);
     match phase {
@@ -248,9 +248,9 @@ fn fans_out(view: &View<'_>, op: &Op, is_reached: bool) -> String {
 pub(crate) fn caption(view: &View<'_>, op: &Op, phase: Phase) -> Option<Sentence> {
     let (node, replicas, _) = coordination(view, op);
     let lead = format!("{}.", line(view, op, phase, true));
-    let asks = format!("{}.", requests::asked(view.trace(), op));
+    let asks = format!("{}.", requests::asked(view, op));
     Some(match phase {
-        Phase::Asks if op.coordinator.is_none() => {
+        Phase::Asks if view.coordinator(op).is_none() => {
             Sentence::new(asks, format!("It asks {}.", view.name(op.via)))
         }
         Phase::Asks if node == op.via => Sentence::new(
@@ -329,7 +329,7 @@ fn placement(view: &View<'_>, n: usize) -> String {
 pub(crate) fn headline(view: &View<'_>, op: &Op, phase: Phase) -> Option<[String; 2]> {
     match phase {
         Phase::Asks => Some([
-            format!("{} asks {}", text::client_first(&op.client), view.name(op.via)),
+            format!("{} asks {}", text::client_first(view.client(&op.client)), view.name(op.via)),
             answers::request(view.trace(), op),
         ]),
         Phase::Preference => {

@@ -16,14 +16,16 @@ impl Story {
         let trace = recording.trace();
         let (before, after) = self.around(position);
         let near = before.iter().rev().take(NEAR).chain(after.iter().take(NEAR));
-        let actions = near.filter(|beat| beat.position > since && trace.act_at(beat.position).is_some());
+        let actions = near.filter(|beat| {
+            beat.position > since && (trace.act_at(beat.position).is_some() || beat.sends_request(trace))
+        });
         let rests =
             actions.filter_map(|beat| match (experiment_at(recording, beat.position), beat.subject) {
                 (Some(experiment), _) => experiment.is_one_action().then_some(experiment.ends),
                 (None, Subject::Request(request)) => self.rest_of(recording, trace.op(request)?),
                 (None, _) => None,
             });
-        let simulated = rests.filter(|rest| *rest <= recording.len());
+        let simulated = rests.filter(|rest| *rest <= self.read);
         simulated.map(|position| Spot { position, at: trace.time_of(position) }).collect()
     }
 
@@ -37,7 +39,7 @@ impl Story {
                 .fate
                 .filter(|fate| message.envelope.message.kind() != Kind::RepairAck || fate.lost.is_some())
         });
-        let last = fates.map(|fate| fate.position).max()?;
+        let last = fates.map(|fate| fate.position).filter(|at| *at <= self.read).max()?;
         (last > op.end.as_ref()?.position && self.at(last).subject == Subject::Request(op.request))
             .then_some(last)
     }

@@ -18,12 +18,11 @@ impl Scene<'_> {
         let latest = answered_steps(view).filter_map(|op| Some(op.end.as_ref()?.position)).max();
         let find = || {
             let ops = wrong_read(view).or_else(|| self.expected_violation()).or_else(|| lost_write(view));
-            let is_shown = |op: &&Op| {
-                !op.is_preloaded() && view.recording.close_up().is_none_or(|it| it.has(op.request))
-            };
+            let is_shown =
+                |op: &&Op| !op.is_preloaded() && view.close_up().is_none_or(|it| it.has(op.request));
             ops.into_iter().flatten().filter(is_shown).map(|op| op.request).collect()
         };
-        let is_over = view.position == view.recording.len();
+        let is_over = view.position == view.end().position;
         self.story.point.get((latest, is_over), find).as_ref().clone()
     }
 
@@ -36,16 +35,21 @@ impl Scene<'_> {
     }
 }
 
-/// The requests that the scenario's steps have sent and that have ended by the view's position.
+/// The requests of a close-up, or else of the scenario's steps, that have ended by the view's position.
 fn answered_steps<'a>(view: &View<'a>) -> impl Iterator<Item = &'a Op> + use<'a> {
     let View { recording, position, .. } = *view;
     let trace = recording.trace();
-    trace.acts().take(SEARCHED).filter(move |(at, _)| !is_manual(recording, *at)).filter_map(
-        move |(_, event)| {
-            let What::Act { request, .. } = event.what else { return None };
-            trace.op(request?).filter(|op| op.end_by(position).is_some())
-        },
-    )
+    let steps = || {
+        let scripted = trace.acts().take(SEARCHED).filter(|(at, _)| !is_manual(recording, *at));
+        scripted
+            .filter_map(|(_, event)| if let What::Act { request, .. } = event.what { request } else { None })
+    };
+    let requests: Vec<RequestId> =
+        view.close_up().map_or_else(|| steps().collect(), |it| it.requests().collect());
+    requests
+        .into_iter()
+        .filter_map(|request| trace.op(request))
+        .filter(move |op| op.end_by(position).is_some())
 }
 
 /// The first get that misses a write, and that write.

@@ -15,7 +15,7 @@ use crate::facts::news::only_gossip;
 use crate::facts::{actions, is_manual, request_of};
 use ringside_core::{Kind, NodeId, Note, RequestId, Span, Time, Wake};
 use ringside_sim::trace::HintFact;
-use ringside_sim::{Act, Event, MessageId, OpOutcome, Recording, Setup, Trace, What};
+use ringside_sim::{Act, Event, MessageId, Op, OpOutcome, Recording, Setup, Trace, What};
 use std::collections::BTreeSet;
 
 /// After this long without a beat, background activity may become the subject: a workload, a silent node or a range transfer.
@@ -67,6 +67,10 @@ pub(super) struct Reader {
     /// The position of a violation, which is a beat whatever its event is.
     violation: Option<u64>,
     prominence: Prominence,
+    /// The last position that has had a say in the beats so far; `u64::MAX` if that was not simulated yet.
+    looked_until: u64,
+    /// Whether the cluster is small enough for the gossip after a recovery to be followed.
+    is_small: bool,
 }
 
 impl Reader {
@@ -93,6 +97,8 @@ impl Reader {
             last_workload_request: None,
             violation: None,
             prominence: Prominence::Named,
+            looked_until: 0,
+            is_small: recovery::is_small(setup),
         }
     }
 
@@ -106,9 +112,17 @@ impl Reader {
     pub(super) fn is_certain(&self, recording: &Recording) -> bool {
         let trace = recording.trace();
         let Some(event) = trace.event(self.position + 1) else { return false };
-        self.position + MAX_LOOKAHEAD < recording.len()
-            || sent(trace, event, Kind::Hint).all(|id| trace.message(id).fate.is_some())
-                && Exchange::begun_by(trace, event).all(|exchange| exchange.end(trace).is_some())
+        self.position + MAX_LOOKAHEAD < recording.len() || end_of_effects(trace, event) < u64::MAX
+    }
+
+    /// Whether the reader makes a violation a beat.
+    pub(super) const fn has_violation(&self) -> bool {
+        self.violation.is_some()
+    }
+
+    /// Whether a reader of another run would be in the same state, if that run has the same first `common` events.
+    pub(super) fn holds_for(&self, setup: &Setup, scripted: bool, common: u64) -> bool {
+        self.looked_until <= common && self.scripted == scripted && self.is_small == recovery::is_small(setup)
     }
 
     /// Reads one more event, and returns its beat if it is worth a caption.
@@ -116,6 +130,7 @@ impl Reader {
         self.position += 1;
         let trace = recording.trace();
         let event = trace.event(self.position)?;
+        self.looked_until = self.looked_until.max(self.position).max(end_of_effects(trace, event));
         let change = self.membership(trace, event);
         let suspicion = self.suspicion(trace, event);
         let mut say = None;
@@ -215,11 +230,9 @@ impl Reader {
             Act::Workload(_) => return Some(Subject::Workload),
             Act::Repair(_) => return self.exchange(trace, event, 0).or(Some(Subject::Cluster)),
             Act::Release(_) => {
-                let released = trace
-                    .messages()
-                    .iter()
-                    .rev()
-                    .filter(|message| message.travel.is_some_and(|way| way.from_at == self.position));
+                let released = trace.messages().iter().rev().filter(|message| {
+                    message.way(self.position).is_some_and(|way| way.from_at == self.position)
+                });
                 let mut requests = released.filter_map(|message| message.envelope.message.request());
                 return Some(requests.next().map_or(Subject::Cluster, Subject::Request));
             }
@@ -251,10 +264,15 @@ impl Reader {
     /// The event's request as the subject, if the event is a milestone of it: the request ends, is forwarded, finds its
     /// coordinator, stores a hint or repairs a replica, or its last write arrives.
     fn request(&self, trace: &Trace, event: &Event) -> Option<Subject> {
-        let op = trace.op(request_of(trace, event)?)?;
+        let op = trace.op(request_of(trace, event)?).filter(|op| !op.is_of_workload())?;
+        self.milestone(trace, event, op)
+    }
+
+    /// As [`Reader::request`], for the request `op` that the event belongs to.
+    fn milestone(&self, trace: &Trace, event: &Event, op: &Op) -> Option<Subject> {
         let ends = op.end.as_ref().filter(|end| end.position == self.position);
         let fails = ends.is_some_and(|end| end.outcome != OpOutcome::Ok);
-        if op.is_of_workload() || self.companion == Some(op.request) && !fails {
+        if self.companion == Some(op.request) && !fails {
             return None;
         }
         let subject = Subject::Request(op.request);
@@ -365,6 +383,14 @@ impl Reader {
     fn is_lull(&self, trace: &Trace, event: &Event) -> bool {
         event.at.since(trace.time_of(self.last.position)) > LULL
     }
+}
+
+/// The position by which the hints that an event sends have arrived, and the exchanges that it begins have ended. It is 0 without any,
+/// and `u64::MAX` if the run has not got that far.
+fn end_of_effects(trace: &Trace, event: &Event) -> u64 {
+    let hints = sent(trace, event, Kind::Hint).map(|id| trace.message(id).fate.map(|fate| fate.position));
+    let exchanges = Exchange::begun_by(trace, event).map(|exchange| exchange.end(trace));
+    hints.chain(exchanges).map(|end| end.unwrap_or(u64::MAX)).max().unwrap_or(0)
 }
 
 fn sent(trace: &Trace, event: &Event, kind: Kind) -> impl Iterator<Item = MessageId> {

@@ -34,7 +34,7 @@ pub(crate) fn caption(view: &View<'_>, op: &Op, latencies: Latencies) -> Sentenc
         text::of_node(format!(
             "{} is down, so {} asks {}.",
             view.name(down),
-            text::client(&op.client),
+            text::client(view.client(&op.client)),
             view.name(op.via)
         ))
     });
@@ -50,7 +50,7 @@ fn with_other_failures(view: &View<'_>, op: &Op, after: &str, usual: &Sentence) 
     let failures = standing_failures(view, op);
     let clause = |failed: &&Op| {
         let how = if matches!(Reply::of(failed), Some(Reply::TimedOut)) { "timed out" } else { "failed" };
-        format!("{}’s {} {how}", text::client(&failed.client), failed.kind.name())
+        format!("{}’s {} {how}", text::client(view.client(&failed.client)), failed.kind.name())
     };
     let latest = failures.first()?;
     let failed = text::list(failures.iter().take(NAMED).map(clause).collect());
@@ -65,10 +65,10 @@ fn with_other_failures(view: &View<'_>, op: &Op, after: &str, usual: &Sentence) 
             return Some(usual.clone().and(&format!("{}.", text::opening(view, &failed))));
         }
     };
-    let client = text::client_first(&op.client);
+    let client = text::client_first(view.client(&op.client));
     let lead = format!("{client}’s {} {outcome}{after}, but {failed}.", op.kind.name());
     let cause = (failures.len() == 1).then(|| cause_of_failure(view, latest)).flatten();
-    let rest = cause.map(|cause| format!("For {}, {cause}.", text::client(&latest.client)));
+    let rest = cause.map(|cause| format!("For {}, {cause}.", text::client(view.client(&latest.client))));
     Some(Sentence::new(lead, rest.unwrap_or_default()))
 }
 
@@ -100,8 +100,13 @@ fn progress(view: &View<'_>, op: &Op, after: &str) -> Sentence {
 }
 
 /// What a client asks for, without a full stop: `Alice puts cart = milk with W = one`.
-pub(crate) fn asked(trace: &Trace, op: &Op) -> String {
-    let client = text::client_first(&op.client);
+pub(crate) fn asked(view: &View<'_>, op: &Op) -> String {
+    asked_by(view.trace(), view.client(&op.client), op)
+}
+
+/// As [`asked`], with the name that the client has in the picture.
+pub(crate) fn asked_by(trace: &Trace, client: &str, op: &Op) -> String {
+    let client = text::client_first(client);
     let key = text::brief(op.key.as_str());
     let level = text::own_level(op).map(|level| format!(" with {level}")).unwrap_or_default();
     match &op.kind {
@@ -111,7 +116,7 @@ pub(crate) fn asked(trace: &Trace, op: &Op) -> String {
 }
 
 fn pending(view: &View<'_>, op: &Op) -> Sentence {
-    let lead = format!("{}.", asked(view.trace(), op));
+    let lead = format!("{}.", asked(view, op));
     let Some(progress) = Progress::outline(view, op) else {
         let skips = Beliefs::of(view, op, op.via).map(|beliefs| beliefs.sentence(view));
         return Sentence::new(lead, skips.unwrap_or_default()).and(&way_to_coordinator(view, op));
@@ -243,7 +248,7 @@ fn discarded(view: &View<'_>, op: &Op) -> Option<String> {
 fn written(view: &View<'_>, op: &Op, end: &OpEnd, after: &str) -> Sentence {
     // A write that is answered at once had no earlier caption, so this one must also say what was asked.
     let lead = if end.position == op.start_at && view.position == op.start_at && after.is_empty() {
-        format!("{}, and it succeeds at once.", asked(view.trace(), op))
+        format!("{}, and it succeeds at once.", asked(view, op))
     } else {
         format!("The {} succeeded{after}.", op.kind.name())
     };
@@ -256,7 +261,7 @@ fn written(view: &View<'_>, op: &Op, end: &OpEnd, after: &str) -> Sentence {
     if !hints.is_empty() && view.snapshot.config.quorum == Quorum::Strict && !is_level_any(view, op) {
         hints = format!("{} {hints}", quorum_met(view, op, end));
     }
-    let resolution = Resolution::of(view, op).map(|resolution| resolution.sentence(op));
+    let resolution = Resolution::of(view, op).map(|resolution| resolution.sentence(view, op));
     let news = Sentence::new(&lead, resolution.unwrap_or_default()).and(&hints).and(&missed(view, op));
     // The cause of siblings follows in the scene's caption, and matters more than who acked.
     if !news.rest.is_empty() || SiblingCause::of_request(view, op).is_some() {

@@ -91,7 +91,7 @@ impl Story {
             && (matches!(beat.subject, Subject::Request(_))
                 || view.selection.quiz && beat.subject == Subject::Cluster && !cuts_off);
         // No stop's text is about a visitor's traffic.
-        let is_of_lesson = |op: &Op| beat.load != Load::Live || !op.is_of_workload();
+        let is_of_lesson = |op: &Op| beat.load != Load::Live || view.shows(op);
         let latest = view
             .op()
             .filter(|op| shows_latest && is_of_lesson(op) || view.selection.request == Some(op.request));
@@ -227,7 +227,7 @@ impl<'a> Scene<'a> {
         // An experiment with several requests has a point of its own, and a race has slow links only to get its timing.
         let is_part = |latest: Performed| !latest.is_one_action() && op.start_at <= latest.ends;
         let is_staged =
-            op.is_of_workload() || Performed::latest(view.recording, op.start_at).is_some_and(is_part);
+            !view.shows(op) || Performed::latest(view.recording, op.start_at).is_some_and(is_part);
         let has_other_narrator =
             view.recording.is_of_lesson() || self.side.is_some() || !self.presentation.tune.is_empty();
         let lag = Lag::of(view, op).filter(|lag| lag.is_notable() && !is_staged)?;
@@ -321,7 +321,7 @@ impl<'a> Scene<'a> {
     pub(crate) fn back_at_request(&self) -> Option<Self> {
         let is_aftermath =
             !self.presentation.tune.is_empty() && matches!(self.beat.subject, Subject::Suspicion(_));
-        let op = self.view.op().filter(|op| is_aftermath && !op.is_of_workload() && !op.is_preloaded())?;
+        let op = self.view.op().filter(|op| is_aftermath && self.view.shows(op) && !op.is_preloaded())?;
         let beat = Beat::about(Subject::Request(op.request), self.view.position);
         (!is_outdated(&self.view, op)).then_some(Self { beat, ..*self })
     }
@@ -377,7 +377,7 @@ fn repaired_key<'a>(view: &View<'a>, subject: Subject) -> Option<&'a Key> {
     let Subject::Exchange(root) = subject else { return None };
     let repaired = Exchange::of(view.trace(), root, u64::MAX).repaired;
     let is_repaired = |key: &&Key| repaired.iter().any(|(_, of)| of == *key);
-    let asked = view.begun().iter().rev().take(View::RECENT).filter(|op| !op.is_of_workload());
+    let asked = view.begun().iter().rev().take(View::RECENT).filter(|op| view.shows(op));
     let preloaded = view.recording.file().data().iter().map(|(key, _)| key).take(View::RECENT);
     let mut named = view.key().into_iter().chain(asked.map(|op| &op.key)).chain(preloaded);
     named.find(is_repaired).filter(|_| view.recording.scenario().lesson.is_none())

@@ -59,11 +59,7 @@ impl Scene<'_> {
     #[must_use]
     pub fn report(&self) -> Option<Report> {
         let view = &self.view;
-        if !self.beat.is_live()
-            || !self.is_about_traffic()
-            || self.exact
-            || !view.recording.is_under_load(view.position)
-        {
+        if !self.beat.is_live() || !self.is_about_traffic() || self.exact || !view.is_under_load() {
             return None;
         }
         let Situation { action, trouble, harm, course } = Situation::of(view);

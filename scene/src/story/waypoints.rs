@@ -154,6 +154,7 @@ impl Story {
         }
         ringside_core::order::sort_by(&mut all, |one, other| one.order().cmp(&other.order()));
         all.dedup();
+        all.retain(|step| !self.is_close_up || step.spot.position <= self.read);
         all
     }
 }

@@ -131,7 +131,7 @@ fn read_hides_loss(view: &View<'_>) -> bool {
         !op.kind.is_write() && op.end_by(view.position).is_some() && Flaw::of(view.recording, op).is_none()
     };
     view.snapshot.config.versions == ringside_core::Versions::LastWriteWins
-        && view.op().filter(|op| !op.is_of_workload()).filter(is_fresh).is_some_and(|get| {
+        && view.op().filter(|op| view.shows(op)).filter(is_fresh).is_some_and(|get| {
             let is_overwritten = || {
                 let (writes, _) = writes::of_key(view, &get.key, 2);
                 writes
@@ -161,7 +161,7 @@ fn has_conflict(view: &View<'_>) -> bool {
 fn workload_reads(view: &View<'_>) -> bool {
     /// How many of the latest requests are searched: enough to find a get in a mixed workload, and cheap in every frame.
     const RECENT_REQUESTS: usize = 64;
-    view.begun().iter().rev().take(RECENT_REQUESTS).any(|op| op.is_of_workload() && !op.kind.is_write())
+    view.begun().iter().rev().take(RECENT_REQUESTS).any(|op| !view.shows(op) && !op.kind.is_write())
 }
 
 /// Whether a node joins or leaves in the scenario. If so, the membership change is the subject, and a workload is only

@@ -40,7 +40,7 @@ impl Scene<'_> {
         if self.exact {
             return narrate::sentence(&self.view);
         }
-        let (caption, explains_siblings) = match self.view.recording.close_up() {
+        let (caption, explains_siblings) = match self.view.close_up() {
             Some(close_up) => {
                 (self.caption_of_close_up(close_up, self.narration()), self.is_answer_about_siblings())
             }

@@ -7,7 +7,6 @@ mod failure;
 mod hint;
 mod message;
 mod op;
-mod relabel;
 mod until;
 mod write;
 
@@ -24,7 +23,7 @@ use crate::model::setup::Setup;
 use crate::support::growing::Growing;
 use ringside_core::node::message::Unserved;
 use ringside_core::node::outbox::Answer;
-use ringside_core::{Dot, Envelope, Level, Message, NodeId, Note, RequestId, Time, Version, Wake};
+use ringside_core::{Config, Dot, Envelope, Level, Message, NodeId, Note, RequestId, Time, Version, Wake};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -219,14 +218,21 @@ impl Trace {
     #[must_use]
     pub fn level(&self, setup: &Setup, op: &Op) -> Level {
         op.level.unwrap_or_else(|| {
-            let mut config = setup.config.clone();
-            for (_, event) in self.acts().take_while(|(position, _)| *position <= op.start_at) {
-                if let Some(Act::Set(change)) = event.act() {
-                    config = change.apply(&config);
-                }
-            }
+            let config = self.config_at(setup, op.start_at);
             if op.kind.is_write() { config.writes() } else { config.reads() }
         })
+    }
+
+    /// The settings in force at a position.
+    #[must_use]
+    pub fn config_at(&self, setup: &Setup, position: u64) -> Config {
+        let mut config = setup.config.clone();
+        for (_, event) in self.acts().take_while(|(at, _)| *at <= position) {
+            if let Some(Act::Set(change)) = event.act() {
+                config = change.apply(&config);
+            }
+        }
+        config
     }
 
     /// The identifier of the write that created a version.

@@ -95,7 +95,6 @@ impl Recording {
             room: Room { most: self.room.most, ..checkpoints.last()?.room },
             head,
             finished: false,
-            close_up: None,
             derived: Derived::default(),
         };
         (recording.head.now() <= recording.end_at()).then_some(recording)

@@ -22,12 +22,9 @@ impl LoadPeriod {
 }
 
 impl Recording {
-    /// The latest period of load that has begun by `position`. A [close-up](Recording::close_up) has none.
+    /// The latest period of load that has begun by `position`.
     #[must_use]
     pub fn load_period(&self, position: u64) -> Option<LoadPeriod> {
-        if self.close_up.is_some() {
-            return None;
-        }
         self.derived(|periods: &mut Periods| {
             periods.read(&self.trace);
             periods.found[..periods.found.partition_point(|it| it.begins <= position)].last().copied()

@@ -6,6 +6,7 @@ use ringside_sim::Op;
 use ringside_sim::check::words;
 
 use super::number;
+use crate::pictures::reading::client_of;
 use crate::pictures::reading::shows;
 use crate::pictures::reading::{short_form, succeeded, value};
 use crate::pictures::ring::siblings::true_reason;
@@ -13,7 +14,7 @@ use crate::pictures::statement::{Rule, Subject};
 
 pub(super) const RULES: &[Rule] = &[
     ("{} has seen [{}].", |s, said| {
-        Some(waiting(s, said[1])?.iter().any(|write| client_first(&write.client) == said[0]))
+        Some(waiting(s, said[1])?.iter().any(|write| client_first(&client_of(write)) == said[0]))
     }),
     ("has seen [{}]", |s, said| Some(!waiting(s, said[0])?.is_empty())),
     ("with [{}]", |s, said| Some(is_clock(s, s.op?.carried.as_ref()?.vector(), said[0]))),
@@ -59,7 +60,7 @@ pub(super) const RULES: &[Rule] = &[
     }),
     ("{}, via {}", |s, said| {
         let node = s.node(said[1])?;
-        Some(s.reading.writes(s.key?).iter().any(|write| write.client == said[0] && is_via(write, node)))
+        Some(s.reading.writes(s.key?).iter().any(|write| client_of(write) == said[0] && is_via(write, node)))
     }),
     ("via {}", |s, said| {
         let node = s.node(said[0].split(',').next()?)?;
@@ -138,7 +139,7 @@ fn forks<'a>(s: &Subject<'a>) -> Option<Vec<[&'a Op; 2]>> {
 
 /// Whether a fork is that of the client and the dot in `said`.
 fn misses(s: &Subject<'_>, [write, other]: &[&Op; 2], said: &[&str]) -> bool {
-    client_first(&write.client) == said[0] && dot_named(s, other, said[1]).is_some()
+    client_first(&client_of(write)) == said[0] && dot_named(s, other, said[1]).is_some()
 }
 
 fn has_values(fork: &[&Op; 2], said: &[&str]) -> bool {
@@ -197,7 +198,7 @@ fn is_any_current_superseded(s: &Subject<'_>) -> Option<bool> {
 fn goes_by(s: &Subject<'_>, write: &Op, name: &str) -> bool {
     value(write).unwrap_or("deleted") == name.trim_matches(['“', '”'])
         || value(write).and_then(short_form).is_some_and(|short| short == name)
-        || name.strip_suffix("’s") == Some(&write.client)
+        || name.strip_suffix("’s") == Some(&client_of(write))
         || dot_named(s, write, name).is_some()
 }
 

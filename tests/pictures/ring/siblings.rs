@@ -4,6 +4,7 @@ use ringside_core::{Key, Versions};
 use ringside_scene::Scene;
 use ringside_sim::Op;
 
+use super::super::reading::client_of;
 use super::super::reading::{Reading, shows, succeeded, value};
 use super::Checked;
 
@@ -37,7 +38,7 @@ pub(super) fn check_caption(scene: &Scene<'_>, reading: &Reading<'_>, checked: &
         checked.expect(reason.unwrap_or("a cause of siblings"), reason.is_some(), || caption.clone());
     }
     let is_answered_write = |op: &&Op| op.kind.is_write() && succeeded(op, scene.beat().position());
-    let is_answer = matches!(scene.step(), None | Some(4)) && reading.run.close_up().is_some();
+    let is_answer = matches!(scene.step(), None | Some(4)) && reading.followed.is_some();
     if let Some(put) = scene.view().op().filter(is_answered_write).filter(|_| is_answer && stated.is_some()) {
         let is_right = names_superseded_writes(reading, put, stated.unwrap_or_default(), gone);
         checked.expect("siblings that are gone", is_right, || caption.clone());
@@ -88,7 +89,7 @@ pub(crate) fn true_reason(reading: &Reading<'_>, key: &Key, clause: &str) -> Opt
 }
 
 fn is_client(name: &str, op: &Op) -> bool {
-    name.to_lowercase().trim_start_matches("the ") == op.client.to_lowercase()
+    name.to_lowercase().trim_start_matches("the ") == client_of(op).to_lowercase()
 }
 
 /// Whether words such as `Bob’s rice`, `the delete` or `A:3` name a write.

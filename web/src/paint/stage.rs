@@ -207,7 +207,7 @@ impl Stage {
         let updates_panels = self.handle.updates_panels(now_ms);
         let slice = {
             let session = self.handle.read();
-            let ahead = session.recording().len().saturating_sub(session.position());
+            let ahead = session.last_position().saturating_sub(session.position());
             let moves = session.playing() || session.position() != self.at.get();
             match (moves, ahead > ENOUGH) {
                 (false, _) => SLICES_MS[0],
@@ -229,7 +229,7 @@ impl Stage {
                 beat: Some(scene.beat()),
                 step: scene.step(),
                 shape: ringside_scene::ring::shape(scene.view()),
-                len: session.recording().len(),
+                len: session.last_position(),
                 position,
                 now: now.to_bits(),
                 is_playing: session.playing(),

@@ -162,12 +162,12 @@ impl Playback {
     pub(in crate::playback) fn jump_to_aim(&mut self, run: &mut Run) -> bool {
         let Some(outcome) = self.aim().cloned() else { return false };
         while outcome.position(run.recording()).is_none()
-            && run.recording().len() < run.position() + FARTHEST
+            && run.last_position() < run.position() + FARTHEST
             && self.run_on(run, AT_ONCE)
         {}
         let here = run.position();
         // A workload that is too long to jump over is counted as far as it is simulated.
-        let partly = matches!(outcome, Outcome::Served { .. }).then(|| run.recording().len());
+        let partly = matches!(outcome, Outcome::Served { .. }).then(|| run.last_position());
         let to = outcome.position(run.recording()).or(partly).map_or(here, |to| to.max(here));
         let at = outcome.time(run.recording(), to);
         let stop = self.stop_on_the_way(run, at.as_micros() as f64).filter(|_| at > run.time());

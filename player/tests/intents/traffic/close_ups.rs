@@ -264,7 +264,10 @@ fn the_end_of_a_close_up_is_not_the_end_of_the_run_for_the_checkers_and_its_log_
     session.answer(question.moment, Ok(Judged::default()));
     assert!(session.at_end() && !session.judgements().1);
 
-    let lines = Sifted::default().follow_close_up(0, session.recording(), &Filter::default()).to_vec();
+    let close_up = session.close_up().expect("it is open");
+    let lines = Sifted::default()
+        .follow_close_up(0, session.recording().trace(), close_up, &Filter::default())
+        .to_vec();
     let asks = session.view(&Selection::default(), |view| {
         lines.iter().filter(|at| narrate::line(view, **at).starts_with("Client ")).count()
     });

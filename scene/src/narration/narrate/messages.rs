@@ -180,7 +180,7 @@ fn late(view: &View<'_>, op: Option<&Op>) -> String {
     match op {
         Some(op) if before(&op) => format!(
             "{} already has the answer; this late one only shows the replica’s state.",
-            text::client_first(&op.client)
+            text::client_first(view.client(&op.client))
         ),
         _ => "The quorum was already met; this late answer only shows the replica’s state.".to_owned(),
     }

@@ -28,7 +28,11 @@ pub(super) fn asked(
     request: Option<RequestId>,
 ) -> Sentence {
     let via = view.name(operation.via);
-    let lead = format!("{} asks {via} to {}.", text::client_first(&operation.client), asks(view, operation));
+    let lead = format!(
+        "{} asks {via} to {}.",
+        text::client_first(view.client(&operation.client)),
+        asks(view, operation)
+    );
     let sentence = Sentence { lead, rest: String::new() };
     let Some(op) = request.and_then(|request| view.trace().op(request)) else { return sentence };
     if event.notes.is_empty() && event.sent.is_empty() {
@@ -39,9 +43,9 @@ pub(super) fn asked(
             }
         };
         let rest = match op.end_by(view.position) {
-            Some(end) => op
-                .error_by(end.position, view.setup())
-                .map(|error| format!("{} receives an error: {error}.", text::client_first(&op.client))),
+            Some(end) => op.error_by(end.position, view.setup()).map(|error| {
+                format!("{} receives an error: {error}.", text::client_first(view.client(&op.client)))
+            }),
             None => Some(down),
         };
         return sentence.and(&rest.unwrap_or_default());
@@ -175,7 +179,7 @@ pub(super) fn client_result(view: &View<'_>, event: &Event, op: &Op) -> Option<S
         let Note::Answered { request, outcome } = note else { return None };
         (*request == op.request).then_some(outcome)
     })?;
-    let client = text::client_first(&op.client);
+    let client = text::client_first(view.client(&op.client));
     let client = client.as_str();
     Some(match outcome {
         Outcome::Stored(_) => format!("{client} receives “ok”."),
@@ -189,7 +193,7 @@ pub(super) fn client_result(view: &View<'_>, event: &Event, op: &Op) -> Option<S
             }
         }
         Outcome::Refused(refusal) => format!("{client} receives “failed”: {}.", refused(view, op, *refusal)),
-        Outcome::TimedOut { have, need } => timed_out(op, *have, *need),
+        Outcome::TimedOut { have, need } => timed_out(view, op, *have, *need),
         Outcome::NotRepaired { have, need } => {
             let replicas = count(*need, "replica");
             let verb = if *have == 1 { "has" } else { "have" };
@@ -220,15 +224,18 @@ fn refused(view: &View<'_>, op: &Op, refusal: Refusal) -> String {
     }
 }
 
-fn timed_out(op: &Op, have: u32, need: u32) -> String {
+fn timed_out(view: &View<'_>, op: &Op, have: u32, need: u32) -> String {
     let so_far = format!("{have} of {need}");
     if op.kind.is_write() {
         format!(
             "{} receives “unknown”: {so_far} acks came in time, and the write may still land.",
-            text::client_first(&op.client)
+            text::client_first(view.client(&op.client))
         )
     } else {
-        format!("{} receives “failed”: {so_far} answers came in time.", text::client_first(&op.client))
+        format!(
+            "{} receives “failed”: {so_far} answers came in time.",
+            text::client_first(view.client(&op.client))
+        )
     }
 }
 
@@ -316,7 +323,10 @@ pub(super) fn gave_up(view: &View<'_>, request: RequestId) -> Sentence {
     } else {
         "No response within twice the timeout, so the get has failed."
     };
-    Sentence::new(format!("{} stops waiting for {}.", text::client_first(&op.client), named(op)), rest)
+    Sentence::new(
+        format!("{} stops waiting for {}.", text::client_first(view.client(&op.client)), named(op)),
+        rest,
+    )
 }
 
 #[cfg(test)]

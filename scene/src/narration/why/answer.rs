@@ -390,7 +390,8 @@ fn without_coordinator(view: &View<'_>, op: &Op) -> Vec<String> {
         }
     }
     if let Some(error) = op.error_by(view.position, view.setup()) {
-        sentences.push(format!("{} received an error: {error}.", text::client_first(&op.client)));
+        sentences
+            .push(format!("{} received an error: {error}.", text::client_first(view.client(&op.client))));
     }
     sentences
 }

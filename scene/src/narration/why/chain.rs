@@ -33,7 +33,7 @@ pub(super) fn causes(view: &View<'_>, position: u64) -> Vec<String> {
 fn origin(view: &View<'_>, position: u64, what: &What) -> &'static str {
     if is_manual(view.recording, position) && !view.recording.scenario().steps.is_empty() {
         " It was a manual action."
-    } else if matches!(what, What::Asked(..)) {
+    } else if matches!(what, What::Asked(_, request) if view.close_up().is_none_or(|it| !it.has(*request))) {
         " The workload made this request."
     } else {
         ""

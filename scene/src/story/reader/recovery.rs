@@ -5,7 +5,7 @@ use crate::facts::delivery::is_lost_by;
 use crate::facts::is_manual;
 use crate::facts::recovery::{MOST_NODES, Tiding};
 use crate::story::{Performed, Subject};
-use ringside_sim::{Act, Event, Recording, What};
+use ringside_sim::{Act, Event, Recording, Setup, What};
 
 impl Reader {
     /// Notes an action whose gossip is to be followed. Lessons and experiments have explanations of their own.
@@ -14,7 +14,7 @@ impl Reader {
         {
             let is_followed = self.scripted
                 && is_manual(recording, self.position)
-                && recording.setup().names.len() <= MOST_NODES
+                && self.is_small
                 && !self.is_in_experiment(recording);
             self.recovery = is_followed.then_some(self.position);
         }
@@ -47,4 +47,9 @@ impl Reader {
     fn is_in_experiment(&self, recording: &Recording) -> bool {
         Performed::latest(recording, self.position).is_some_and(|latest| self.position <= latest.ends)
     }
+}
+
+/// Whether a cluster is small enough for its gossip to be followed.
+pub(super) fn is_small(setup: &Setup) -> bool {
+    setup.names.len() <= MOST_NODES
 }

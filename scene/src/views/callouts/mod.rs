@@ -85,7 +85,7 @@ pub(super) fn beginnings(view: &View<'_>) -> Vec<Time> {
 /// For each callout about a node or a client, anywhere in the run: the time at which it appears and the width of
 /// its box, in chronological order.
 pub(super) fn moments(view: &View<'_>, picture: Size) -> Vec<(Time, f64)> {
-    let end = View { position: view.recording.len(), now: view.recording.ended(), ..*view };
+    let end = View { position: view.end().position, now: view.end().at, ..*view };
     let on_lanes =
         all(view).iter().filter(|callout| matches!(callout.target, Target::Node(_) | Target::Client(_)));
     let width =

@@ -47,7 +47,7 @@ impl Chart {
         let length = |traffic: &Traffic| axis(kind.of(traffic).latencies(), &[]);
         // Pending requests come and go during a workload, and the plot must not change its height with them.
         let has_remark = |view: &View<'_>, traffic: &Traffic| {
-            view.recording.is_under_load(view.position) || !left_out(view, traffic, kind).is_empty()
+            view.is_under_load() || !left_out(view, traffic, kind).is_empty()
         };
         Some(Self {
             kind,

@@ -52,7 +52,7 @@ pub(super) const ROW: Row = Row {
 
 fn empty(scene: &Scene<'_>) -> Option<&'static str> {
     let view = &scene.view;
-    let has_bars = view.recording.load_period(view.position).is_some();
+    let has_bars = view.load_period().is_some();
     (!has_bars && latency::measured(view).counts().ended() == 0)
         .then_some("no request has succeeded yet with these settings")
 }
@@ -68,7 +68,7 @@ fn still(scene: &Scene<'_>, canvas: &mut Canvas) {
     if canvas.is_bare() && !charts.is_empty() {
         return draw_charts(scene, &charts, whole, canvas);
     }
-    let (counts, rest) = if size.width >= WIDE_CHARTS && view.recording.load_period(view.position).is_some() {
+    let (counts, rest) = if size.width >= WIDE_CHARTS && view.load_period().is_some() {
         let width = whole.size.width * SHARE_OF_BARS;
         (Size { width, ..whole.size }, whole.corner().moved(width + GAP * 3.0, 0.0))
     } else {

@@ -185,7 +185,7 @@ pub(crate) fn with_any_answer(view: &View<'_>, op: &Op, canvas: &Canvas) -> Clie
 fn largest_form(view: &View<'_>, op: &Op, Verbosity { letters, shape }: Verbosity) -> Form {
     let puts = view.trace().ops().iter().filter(|other| other.key == op.key && other.request != op.request);
     let values = puts
-        .filter(|put| !put.is_of_workload())
+        .filter(|put| view.shows(put))
         .filter_map(|put| if let OpKind::Put(value) = &put.kind { Some(value) } else { None });
     let shown = |value: &Value| text::visible(&shorten::value(view.trace(), value.as_str(), letters));
     let longest_value = values.max_by_key(|value| text::cells(&shown(value)));

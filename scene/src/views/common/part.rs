@@ -110,8 +110,8 @@ pub(crate) fn roles<'a>(view: &View<'a>, staging: &Staging<'a>) -> BTreeMap<Node
     // If the node that the client contacts is the coordinator, it is labelled from the start. Any other coordinator is labelled once
     // it has taken over the request.
     let is_known = |(node, since): &(NodeId, u64)| *node == request.via || *since <= view.position;
-    if let Some((node, _)) = request
-        .coordinator
+    if let Some((node, _)) = view
+        .coordinator(request)
         .filter(is_known)
         .filter(|_| !view.selection.quiz || request.start_at <= view.position)
     {

@@ -208,7 +208,7 @@ impl<'a> Staging<'a> {
         // The answer may decide which write that is. Choosing it for the end of the get keeps the tally the same throughout.
         let at_the_end = View { position: self.last_position(view), ..*view };
         // A get that fails has nothing to compare, so a close-up of it keeps to that request.
-        let is_alone = view.recording.close_up().is_some() && client::has_failed(&at_the_end, get);
+        let is_alone = view.close_up().is_some() && client::has_failed(&at_the_end, get);
         counterpart(&at_the_end, get).filter(|write| !write.is_preloaded() && !is_alone)
     }
 
@@ -228,8 +228,7 @@ impl<'a> Staging<'a> {
         let latest = self.latest_of_others(view, request).into_iter().find(|op| op.client == write.client);
         let hides_failure =
             latest.is_some_and(|op| op.request != write.request && client::has_failed(view, op));
-        Some(write)
-            .filter(|write| write.client != request.client && !write.is_of_workload() && !hides_failure)
+        Some(write).filter(|write| write.client != request.client && view.shows(write) && !hides_failure)
     }
 
     /// One request to show for each of the other clients: the write from [`other_writer`](Self::other_writer), and the latest request
@@ -237,7 +236,7 @@ impl<'a> Staging<'a> {
     pub(crate) fn other_clients(&self, view: &View<'a>) -> Vec<&'a Op> {
         /// More clients around the ring would distract from the scene's own request.
         const MOST: usize = 3;
-        let Some(own) = self.request.filter(|op| !op.is_preloaded() && !op.is_of_workload()) else {
+        let Some(own) = self.request.filter(|op| !op.is_preloaded() && view.shows(op)) else {
             return Vec::new();
         };
         let mut latest = self.latest_of_others(view, own);
@@ -265,8 +264,10 @@ impl<'a> Staging<'a> {
     /// The messages of the scene's request, handoff or repair in the order of sending, including those that are not sent yet.
     pub(crate) fn messages(&self, view: &View<'a>) -> impl Iterator<Item = (MessageId, &'a MessageRecord)> {
         let trace = view.trace();
+        let end = view.end().position;
         let ids = self.request.into_iter().flat_map(|op| &op.sent).chain(&self.background);
-        ids.map(|id| (*id, trace.message(*id))).filter(|(_, message)| !self.hidden.hides(trace, message))
+        ids.map(|id| (*id, trace.message(*id)))
+            .filter(move |(_, message)| message.sent_at <= end && !self.hidden.hides(trace, message))
     }
 
     /// The position in the trace at which the request has ended and all its messages are delivered or lost, or the current position
@@ -274,7 +275,7 @@ impl<'a> Staging<'a> {
     pub(crate) fn last_position(&self, view: &View<'a>) -> u64 {
         let end = self.request.map(|op| op.end.as_ref().map_or(op.start_at, |end| end.position));
         let fates = self.messages(view).filter_map(|(_, message)| Some(message.fate?.position));
-        fates.chain(end).fold(view.position, u64::max)
+        fates.filter(|fate| *fate <= view.end().position).chain(end).fold(view.position, u64::max)
     }
 }
 
@@ -284,7 +285,7 @@ fn is_interrupted(view: &View<'_>, op: &Op) -> bool {
         let message = view.trace().message(*id);
         carries_value(&message.envelope.message) && matches!(Stand::of(view, message), Stand::Moving(_))
     };
-    !op.is_of_workload() && (op.end_by(view.position).is_none() || op.sent.iter().any(is_flying))
+    view.shows(op) && (op.end_by(view.position).is_none() || op.sent.iter().any(is_flying))
 }
 
 /// The message that replays hints, followed by its ack.

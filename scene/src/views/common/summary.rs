@@ -83,7 +83,7 @@ pub(in crate::views) fn describe(scene: &Scene<'_>) -> Vec<String> {
     let counterpart = staging.counterpart(view);
     let others = staging.other_clients(view).into_iter().filter(|op| Some(*op) != counterpart);
     let requests = staging.request.into_iter().chain(counterpart).chain(others);
-    lines.extend(requests.filter(|op| !op.is_of_workload()).map(|op| told(view, op)));
+    lines.extend(requests.filter(|op| view.shows(op)).map(|op| told(view, op)));
     let table = Table::of(view, &staging).filter(|_| !view.selection.asked);
     lines.extend(table.iter().flat_map(|table| table.describe(view)));
     for (node, role) in part::roles(view, &staging) {
@@ -115,7 +115,7 @@ pub(in crate::views) fn told(view: &View<'_>, op: &Op) -> String {
         let missed = clients::missed(view, op, text::LONGEST).filter(|_| answer.flaw == Some(Flaw::Stale));
         label::joined([answer.whole(view)].into_iter().chain(missed), ", ")
     });
-    let client = text::client_first(&op.client);
+    let client = text::client_first(view.client(&op.client));
     let mut asked = clients::asked(view, op, text::LONGEST);
     if clients::is_put_of_other_key(view, op) {
         asked = format!("for {}: {asked}", text::typed(&text::clipped(op.key.as_str(), text::LONGEST)));

@@ -106,7 +106,7 @@ impl Table {
             nodes.extend(Some(node).filter(|node| !nodes.contains(node)));
         }
         let is_one_of_two = match &earlier {
-            Some((write, _)) => races_with_later_write(view.trace(), request, write),
+            Some((write, _)) => races_with_later_write(view, request, write),
             None => request.kind.is_write() && staging.other_writer(view).is_some(),
         };
         let series = |(op, tally): (&Op, &Tally)| {

@@ -90,7 +90,7 @@ impl Mirror {
         /// How many of the latest requests are searched for written keys. The limit bounds the work on a long run.
         const SEARCHED: usize = 64;
         let requests = view.trace().requests().iter().rev().take(if self.has_track { SEARCHED } else { 0 });
-        let writes = requests.filter(|op| op.kind.is_write() && !op.is_of_workload());
+        let writes = requests.filter(|op| op.kind.is_write() && view.shows(op));
         let mut keys: Vec<&Key> = writes.map(|op| &op.key).collect();
         keys.sort_unstable();
         keys.dedup();

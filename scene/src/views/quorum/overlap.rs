@@ -50,7 +50,7 @@ struct Tracked<'a> {
 
 /// Calls `look` with a scene that is about the key of a workload's latest request, and not about the one that stands in for all keys.
 fn with_key_of_request<T>(scene: &Scene<'_>, look: impl FnOnce(&Scene<'_>) -> T) -> T {
-    let Some(op) = scene.view.op().filter(|op| op.is_of_workload()) else { return look(scene) };
+    let Some(op) = scene.view.op().filter(|op| !scene.view.shows(op)) else { return look(scene) };
     let selection = &Selection { key: Some(op.key.clone()), ..scene.view.selection.clone() };
     look(&Scene { view: View { selection, ..scene.view }, ..*scene })
 }
@@ -139,7 +139,7 @@ fn in_steady_order(view: &View<'_>, key: &Key, nodes: &[NodeId], quorums: [&[Nod
     let last = requests_of_key.clone().find(|op| !op.kind.is_write()).or_else(|| requests_of_key.next());
     let selection =
         &Selection { request: last.map(|op| op.request), key: Some(key.clone()), ..Selection::default() };
-    let at_the_end = View { position: view.recording.len(), selection, ..*view };
+    let at_the_end = View { position: view.end().position, selection, ..*view };
     let [written, read] =
         requests(&at_the_end).map(|op| op.and_then(|op| op.end.as_ref()).map_or(&[][..], |end| &end.replies));
     let mut steady = side_by_side(nodes, written, read);

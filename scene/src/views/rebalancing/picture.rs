@@ -315,7 +315,7 @@ fn draw_key_dots(view: &View<'_>, dial: &Dial, canvas: &mut Canvas) {
 /// The batches of keys in flight.
 fn batches<'a>(view: &View<'a>) -> impl Iterator<Item = &'a MessageRecord> + use<'a> {
     let trace = view.trace();
-    let in_flight = view.snapshot.under_way.iter().map(|id| trace.message(*id));
+    let in_flight = view.in_flight().map(|id| trace.message(*id));
     in_flight.filter(|message| keys_in(&message.envelope.message) > 0).take(MOST_BATCHES)
 }
 

@@ -178,7 +178,7 @@ pub(super) fn loss<'a>(view: &View<'a>, position: u64) -> Option<Arrow<'a>> {
 
 /// The marker for the coordinator's own ack or reply, if that counts towards the quorum.
 fn own_response<'a>(view: &View<'a>, op: &Op) -> Option<Arrow<'a>> {
-    let (node, since) = op.coordinator?;
+    let (node, since) = view.coordinator(op)?;
     // A coordinator that is not a replica may still count later, when it stores a hint as a fallback node.
     let mut moments = [since].into_iter().chain(op.hinted.iter().map(|(_, stored)| *stored));
     let counted = moments.find(|position| is_counted(view.trace(), *position, op.request, node))?;
@@ -188,8 +188,8 @@ fn own_response<'a>(view: &View<'a>, op: &Op) -> Option<Arrow<'a>> {
     })
 }
 
-fn client(op: &Op) -> Party<'_> {
-    Party::Client(if op.is_of_workload() { WORKLOAD } else { &op.client })
+fn client<'a>(view: &View<'_>, op: &'a Op) -> Party<'a> {
+    Party::Client(if view.shows(op) { &op.client } else { WORKLOAD })
 }
 
 impl Arrow<'_> {
@@ -279,7 +279,7 @@ impl<'v, 'a> Labeller<'v, 'a> {
         Arrow {
             thing,
             role: Role::Request,
-            from: client(op),
+            from: client(view, op),
             to: Party::Node(op.via),
             start: at,
             end: at,
@@ -315,15 +315,18 @@ impl<'v, 'a> Labeller<'v, 'a> {
         // A client that gives up, or whose node is down, receives no answer.
         let heard =
             view.trace().event(end.position)?.answers.iter().any(|(request, _)| *request == op.request);
-        let from =
-            if heard { Party::Node(op.coordinator.map_or(op.via, |(node, _)| node)) } else { client(op) };
+        let from = if heard {
+            Party::Node(op.coordinator.map_or(op.via, |(node, _)| node))
+        } else {
+            client(view, op)
+        };
         let at = Tick::ending(end.position, op.start_at);
         let label = Label { values, uncut, ..Label::words(words, Tone::Plain) };
         Some(Arrow {
             thing: Thing::Request(op.request),
             role: Role::Answer(op),
             from,
-            to: client(op),
+            to: client(view, op),
             start: at,
             end: at,
             label,
@@ -527,7 +530,8 @@ impl<'v, 'a> Labeller<'v, 'a> {
         let from = Party::Node(record.envelope.from);
         let to = Party::Node(record.envelope.to);
         let start = Tick::at(record.sent_at);
-        let end = Tick::ending(record.fate.map_or(0, |fate| fate.position), record.sent_at);
+        let fate = record.fate.filter(|fate| fate.position <= self.view.end().position);
+        let end = Tick::ending(fate.map_or(0, |fate| fate.position), record.sent_at);
         Arrow {
             thing: Thing::Message(id),
             role: Role::Message(record),

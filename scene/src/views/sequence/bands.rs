@@ -43,6 +43,11 @@ pub(super) fn bands(view: &View<'_>) -> Vec<Band> {
     bands.extend(stopped_nodes(view));
     bands.extend(slow_nodes(view));
     bands.extend(corrected_clocks(view));
+    let end = view.end().position;
+    bands.retain(|band| band.from <= end);
+    for band in &mut bands {
+        band.to.take_if(|to| *to > end);
+    }
     by_number(&mut bands, |band| band.from);
     bands
 }

@@ -40,7 +40,7 @@ impl Order {
         let index = |request| episodes.iter().position(|episode| episode.topic == Topic::Request(request));
         let Some(current) = episodes.get(anchor) else { return Self::default() };
         let violation: Vec<usize> = violation.iter().copied().filter_map(index).collect();
-        let get = current.op(view).filter(|op| !op.kind.is_write() && !op.is_of_workload());
+        let get = current.op(view).filter(|op| !op.kind.is_write() && view.shows(op));
         let read = get.and_then(|get| index(last_write(view.trace(), get)?.request));
 
         // During playback, or after a manual action, the diagram follows the current episode. Once the scenario's last episode has
@@ -132,5 +132,5 @@ fn sources<'a>(view: &View<'a>, episodes: &[Episode<'a>], get: usize) -> Vec<usi
 fn is_manual(view: &View<'_>, episode: &Episode<'_>) -> bool {
     let acts = &view.trace().act_positions();
     let latest = acts[..acts.partition_point(|act| *act <= episode.start)].last();
-    latest.is_some_and(|act| facts::is_manual(view.recording, *act))
+    view.close_up().is_none() && latest.is_some_and(|act| facts::is_manual(view.recording, *act))
 }

@@ -384,20 +384,21 @@ impl<'a> Source<'_, 'a> {
     /// or receiver has no lane.
     fn omitted(&self, plan: &Plan, lanes: &Lanes<'_>, dropped: usize) -> Vec<String> {
         let view = self.view;
-        let ops = self.view.trace().requests();
+        let ops = view.trace().requests();
+        let ops = ops.range(..ops.partition_point(|op| op.start_at <= view.end().position));
         let shown = || plan.shown.iter().map(|index| &self.episodes[*index]);
         let before = |position: u64| ops.partition_point(|op| op.start_at < position);
         let earlier = before(shown().next().map_or(self.limits.start, |first| first.start));
         let later = ops.len() - shown().next_back().map_or(earlier, |last| before(last.start + 1));
         let is_shown = |op: &&Op| shown().any(|episode| episode.topic == Topic::Request(op.request));
         let between = ops.range(earlier..ops.len() - later).iter().filter(|op| !is_shown(op));
-        let of_workloads = between.clone().filter(|op| op.is_of_workload()).count();
+        let of_workloads = between.clone().filter(|op| !view.shows(op)).count();
         let hidden = |kind: &dyn Fn(&Episode<'_>) -> bool| {
             self.episodes.iter().filter(|episode| kind(episode)).count()
                 - shown().filter(|episode| kind(episode)).count()
         };
         let unfolded = shown().filter(|episode| !(plan.folds && episode.is_folded(view)));
-        let between: Vec<&Op> = between.filter(|op| !op.is_of_workload()).collect();
+        let between: Vec<&Op> = between.filter(|op| view.shows(op)).collect();
         let until = shown().next_back().map_or(0, |last| last.start).min(view.position);
         let requests = [
             omitted_requests(view, until, ops.range(..earlier).iter(), "earlier"),
@@ -447,10 +448,10 @@ fn omitted_requests<'o>(
 ) -> Option<String> {
     let count = requests.len();
     let first = requests.next()?;
-    Some(if count == 1 && !first.is_of_workload() {
+    Some(if count == 1 && view.shows(first) {
         let has_repaired = repairs(view.trace(), first).iter().any(|(_, at)| *at < until);
         let repair = if has_repaired { " with read repair" } else { "" };
-        format!("{}’s {when} {}{repair}", text::client(&first.client), first.kind.name())
+        format!("{}’s {when} {}{repair}", text::client(view.client(&first.client)), first.kind.name())
     } else {
         text::counted(count, &format!("{when} request"))
     })

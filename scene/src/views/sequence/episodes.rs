@@ -168,17 +168,19 @@ pub(super) fn around<T>(items: &[T], index: usize, most: usize) -> &[T] {
 pub(super) fn near<'a>(view: &View<'a>, beats: &[Beat], position: u64, wanted: &[Topic]) -> Vec<Episode<'a>> {
     let trace = view.trace();
     let mut topics: Vec<Topic> = wanted.to_vec();
-    let acts = around(
-        &trace.act_positions(),
-        trace.act_positions().partition_point(|act| *act <= position),
-        SEARCHED,
-    );
-    for act in acts {
-        if let Some(What::Act { request, .. }) = trace.event(*act).map(|event| &event.what) {
-            topics.extend(request.map(Topic::Request));
+    let acts = trace.act_positions();
+    let acts = &acts[..acts.partition_point(|act| *act <= view.end().position)];
+    let acts = around(acts, acts.partition_point(|act| *act <= position), SEARCHED);
+    if let Some(close_up) = view.close_up() {
+        topics.extend(close_up.requests().map(Topic::Request));
+    } else {
+        for act in acts {
+            if let Some(What::Act { request, .. }) = trace.event(*act).map(|event| &event.what) {
+                topics.extend(request.map(Topic::Request));
+            }
         }
     }
-    if view.op().is_some_and(Op::is_of_workload) {
+    if view.op().is_some_and(|op| !view.shows(op)) {
         let begun = trace.requests().partition_point(|op| op.start_at <= position);
         let ops =
             trace.requests().range(begun.saturating_sub(NEAR)..(begun + NEAR).min(trace.requests().len()));
@@ -193,10 +195,11 @@ pub(super) fn near<'a>(view: &View<'a>, beats: &[Beat], position: u64, wanted: &
     if topics.iter().all(|topic| topic.start(trace) > position) && trace.requests().is_empty() {
         topics.extend(last_message(view).map(|id| Topic::of_message(trace, id)));
     }
+    topics.retain(|topic| topic.start(trace) <= view.end().position);
     by_number(&mut topics, |topic| topic.start(trace));
     topics.dedup();
     let near = around(&topics, topics.partition_point(|topic| topic.start(trace) <= position), NEAR);
-    of_topics(trace, topics.iter().filter(|topic| near.contains(topic) || wanted.contains(topic)))
+    of_topics(view, topics.iter().filter(|topic| near.contains(topic) || wanted.contains(topic)))
 }
 
 /// The episodes of a whole small story, in chronological order: its requests, its losses of data, the background work that its
@@ -220,16 +223,18 @@ pub(super) fn of_story<'a>(view: &View<'a>, beats: &[Beat]) -> Vec<Episode<'a>> 
         });
     }
     by_number(&mut topics, |topic| topic.start(trace));
-    of_topics(trace, topics.iter())
+    of_topics(view, topics.iter())
 }
 
 /// An episode for each distinct topic that has something to draw. The topics must be in chronological order.
-fn of_topics<'a, 't>(trace: &Trace, topics: impl Iterator<Item = &'t Topic>) -> Vec<Episode<'a>> {
+fn of_topics<'a, 't>(view: &View<'a>, topics: impl Iterator<Item = &'t Topic>) -> Vec<Episode<'a>> {
+    let trace = view.trace();
     let mut episodes: Vec<Episode<'a>> = Vec::new();
     for topic in topics.flat_map(|topic| [*topic].into_iter().chain(lost_beside(trace, *topic))) {
         if episodes.iter().all(|episode| episode.topic != topic) {
             let start = topic.start(trace);
             let mut messages = topic.messages(trace);
+            messages.retain(|id| trace.message(*id).sent_at <= view.end().position);
             // One handoff's chain of replies may lead into the next handoff, so drop messages that an earlier episode already has.
             messages.retain(|id| episodes.iter().all(|earlier| !earlier.messages.contains(id)));
             episodes.push(Episode {
@@ -264,7 +269,9 @@ fn handoffs<'v>(view: &'v View<'_>, position: u64) -> impl Iterator<Item = Messa
     let messages = trace.messages();
     let middle = messages.partition_point(|message| message.sent_at <= position);
     let near = middle.saturating_sub(SEARCHED)..(middle + SEARCHED).min(messages.len());
+    let end = view.end().position;
     near.map(|at| MessageId(at as u32))
+        .filter(move |id| trace.message(*id).fate.is_some_and(|fate| fate.position <= end))
         .filter(move |id| key.is_some_and(|key| hint_changed(trace, trace.message(*id), key) == Some(true)))
 }
 

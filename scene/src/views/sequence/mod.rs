@@ -96,7 +96,7 @@ fn omitted_requests(scene: &Scene<'_>, size: Size) -> usize {
         return 0;
     }
     let limits = options(scene).window.limits(scene.view.trace());
-    let is_wanted = |op: &&Op| !op.is_of_workload() && !op.is_preloaded() && limits.contains(&op.start_at);
+    let is_wanted = |op: &&Op| scene.view.shows(op) && !op.is_preloaded() && limits.contains(&op.start_at);
     let wanted = scene.view.begun().iter().filter(is_wanted);
     wanted.filter(|op| !diagram.topics.contains(&Topic::Request(op.request))).count()
 }
@@ -143,7 +143,7 @@ fn options<'a>(scene: &Scene<'a>) -> Options<'a> {
     let message = view.selection.message.or_else(|| episodes::last_message(view).filter(|_| stepped));
     let topic = message.map(|id| Topic::of_message(view.trace(), id)).or(Topic::of(scene.beat.subject));
     let window = match (scene.presentation.from, topic) {
-        (Some(from), _) => Window::Between(from, view.recording.ended()),
+        (Some(from), _) => Window::Between(from, view.end().at),
         (None, Some(handoff @ Topic::Round(_))) if scene.harm().is_some() => Window::Handoff(handoff),
         (None, _) => Window::Latest(topic),
     };
@@ -195,7 +195,7 @@ fn describe(scene: &Scene<'_>) -> Vec<String> {
 /// Describes one arrow for the text alternative.
 fn sentence(view: &View<'_>, arrow: &Arrow<'_>) -> String {
     let name = |party| match party {
-        Party::Client(name) => name,
+        Party::Client(name) => view.client(name),
         Party::Node(node) => view.name(node),
     };
     let from = name(arrow.from);

@@ -60,8 +60,9 @@ impl Summary {
 impl<'v, 'a> Count<'v, 'a> {
     pub(super) fn of(scene: &Scene<'_>, view: &'v View<'a>) -> Self {
         let run = view.recording;
-        let is_cut = !run.is_of_lesson() && has_more_to_send(run, view.position, view.snapshot.at);
-        let is_open = is_cut || !run.is_of_lesson() && run.is_under_load(view.position);
+        let may_go_on = !run.is_of_lesson() && view.close_up().is_none();
+        let is_cut = may_go_on && has_more_to_send(run, view.position, view.snapshot.at);
+        let is_open = is_cut || may_go_on && run.is_under_load(view.position);
         let failing = |side: &View<'_>| {
             let traffic = side.recording.traffic_between(shown_since(side), side.position);
             (traffic.counts().failed > 0).then(|| Among::of(&traffic))

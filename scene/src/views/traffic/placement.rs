@@ -44,7 +44,8 @@ impl Placement {
             return if is_alone { Self::Alone } else { Self::Panel };
         }
         // A static figure has only one moment, and each stop of a lesson is a picture of its own.
-        if presentation.is_static || recording.is_of_lesson() || !has_workload(recording) {
+        let has_traffic = has_workload(recording) && scene.view.close_up().is_none();
+        if presentation.is_static || recording.is_of_lesson() || !has_traffic {
             return Self::Absent;
         }
         // A view that has no other panel shows the traffic throughout.
@@ -79,7 +80,7 @@ impl Placement {
 
 /// Whether a view draws the traffic of a workload at this moment, in its panel or in its picture.
 pub(crate) fn is_drawn(view: StageView, scene: &Scene<'_>) -> bool {
-    let has_begun = || scene.view.recording.load_period(scene.view.position).is_some();
+    let has_begun = || scene.view.load_period().is_some();
     Placement::of(view, scene).is_drawn() || view.0.traffic == Host::InPicture && has_begun()
 }
 

@@ -94,7 +94,7 @@ pub(crate) fn pair_height(rows: Rows, width: f64, asked: Option<StageView>) -> f
 /// in a lesson or without a workload.
 pub(crate) fn above_curves(scene: &Scene<'_>, size: Size) -> f64 {
     let counts = summary_height(scene, size.width);
-    let has_begun = scene.view.recording.load_period(scene.view.position).is_some();
+    let has_begun = scene.view.load_period().is_some();
     let rows = has_begun.then(|| scene.rows()).filter(|rows| *rows != Rows::Table);
     rows.map_or(counts, |rows| full_height(rows).min(size.height - CURVES_BELOW).max(counts))
 }

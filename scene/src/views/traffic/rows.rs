@@ -50,7 +50,7 @@ impl<'p, 'a> Plots<'p, 'a> {
     /// `None` in a lesson, and before the first workload.
     pub(super) fn of(scene: &'p Scene<'a>, beside: Beside) -> Option<Self> {
         let view = &scene.view;
-        view.recording.load_period(view.position)?;
+        view.load_period()?;
         let rows = Some(scene.rows()).filter(|rows| *rows != Rows::Table)?;
         let series = Series::of(view, scene.opposite)?;
         // A bar that has just begun may reach higher than it will in the end, so a chosen survey still needs the peaks so far.

@@ -86,8 +86,8 @@ impl Comparison {
         };
         let writer = |at: usize| {
             let op = writes[at].op;
-            (Client::of(&op.client) == Client::Named && !op.is_preloaded())
-                .then(|| format!("{}’s", op.client))
+            (Client::of(view.client(&op.client)) == Client::Named && !op.is_preloaded())
+                .then(|| format!("{}’s", view.client(&op.client)))
         };
         let longest = if entries.len() <= 2 { LONGEST_NAME_BESIDE_TWO } else { LONGEST_NAME };
         let are_names = |names: &[String; 2]| {

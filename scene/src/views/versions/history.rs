@@ -62,16 +62,16 @@ impl Write<'_> {
     /// The write's client and coordinator, such as `Alice, via A`.
     fn writer(&self, view: &View<'_>) -> String {
         let node = self.op.dot.map_or("", |(dot, _)| view.name(dot.actor.node));
-        match self.client() {
+        match self.client(view) {
             Some(client) => view.say("{client}, via {node}", &[client, node]),
             None => view.say("via {node}", &[node]),
         }
     }
 
     /// The write's client, if the story has given it a name.
-    fn client(&self) -> Option<&str> {
-        let is_named = matches!(Client::of(&self.op.client), Client::Named) && !self.op.is_preloaded();
-        is_named.then_some(&self.op.client)
+    fn client<'s>(&'s self, view: &View<'s>) -> Option<&'s str> {
+        let name = view.client(&self.op.client);
+        (Client::of(name) == Client::Named && !self.op.is_preloaded()).then_some(name)
     }
 
     /// The offset of the coordinator's wall clock at this write, such as `clock +5 min`; `None` if the clock was right to

@@ -41,7 +41,7 @@ fn separate_dot(view: &View<'_>, cards: &[Card]) -> Option<String> {
         Some((missed, dot)) => {
             let cause = SiblingCause::between(view, write, missed);
             if text::cells(&text::written(view.trace(), missed)) > LONGEST_VALUE {
-                cause.clause_about(&text::dot(view, dot))
+                cause.clause_about(view, &text::dot(view, dot))
             } else {
                 cause.clause(view)
             }

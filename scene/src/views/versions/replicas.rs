@@ -84,7 +84,7 @@ impl<'a> Replicas<'a> {
                 &mut part,
             );
         }
-        let op = view.op().filter(|op| op.key == *key && !op.is_of_workload());
+        let op = view.op().filter(|op| op.key == *key && view.shows(op));
         op.into_iter().for_each(|op| self.draw_request(op, &mut part));
         part.placer().take_band(ring.grown(-dial.disc * 0.3), 0.0);
         let placed: Vec<bool> =

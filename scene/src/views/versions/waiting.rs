@@ -62,13 +62,13 @@ pub(super) fn headline(view: &View<'_>, fork: &Fork<'_>, writes: &[Write<'_>]) -
     let other = Some(text::written(view.trace(), unseen)).filter(|value| text::cells(value) <= LONGEST_VALUE);
     let consequence =
         format!("so this client will not replace {}", other.as_deref().unwrap_or("that version"));
-    let client = text::client_first(&fork.write.client);
+    let client = text::client_first(view.client(&fork.write.client));
     Some([format!("{client} has not seen {}", text::dot(view, dot)), consequence])
 }
 
 /// The sentences for the text alternative: the version vector that the client holds, and the [`headline`].
 pub(super) fn describe(view: &View<'_>, fork: &Fork<'_>, writes: &[Write<'_>]) -> Vec<String> {
-    let client = text::client_first(&fork.write.client);
+    let client = text::client_first(view.client(&fork.write.client));
     let holds = format!("{client} has seen {}.", wording::vector(view, fork.clock));
     let missed = headline(view, fork, writes).map(|[cause, consequence]| format!("{cause}, {consequence}."));
     [holds].into_iter().chain(missed).collect()

@@ -3,8 +3,8 @@
 use super::*;
 use crate::check::Judgement;
 use crate::check::story::Story;
-use crate::history::trace::Slice;
 use crate::model::claim::{Claim, Verdict};
+use crate::support::growing::Slice;
 use crate::support::rng::{Purpose, Rng};
 
 const NODES: [&str; 2] = ["A", "B"];

@@ -87,7 +87,7 @@ pub(crate) fn not_begun(recording: &Recording, position: u64, id: &str) -> Optio
 }
 
 fn is_over(recording: &Recording, position: u64) -> bool {
-    recording.finished() && recording.close_up().is_none() && position == recording.len()
+    recording.finished() && position == recording.len()
 }
 
 /// What became of the operation `op`, for which a step that never ran was waiting, as the end of a sentence.

@@ -158,7 +158,7 @@ fn embedded(session: &Session, offer: &Offer, line: &PlayerLine) -> Embedded {
         view: line.view,
         controls: line.controls,
         tune: line.tune,
-        has_workload: session.own_recording().load_period(u64::MAX).is_some(),
+        has_workload: session.recording().load_period(u64::MAX).is_some(),
     }
 }
 

@@ -11,7 +11,7 @@ use yew::prelude::*;
 pub(crate) fn Digest() -> Html {
     let page = use_page();
     let session = page.session();
-    let recording = session.own_recording();
+    let recording = session.recording();
     let digest = format!("{:016x}", recording.digest());
     let events = plural::count(recording.len(), "event");
     let so_far = if recording.finished() { "" } else { " so far" };

@@ -33,7 +33,7 @@ pub(super) fn RequestTab() -> Html {
     };
     page.with_view(|view| {
         let Some(op) = view.op() else {
-            if view.recording.close_up().is_some() {
+            if view.close_up().is_some() {
                 return html! { <p class="quiet">{ "The request is about to begin. Step forward." }</p> };
             }
             return html! {
@@ -97,7 +97,7 @@ fn facts(view: &View<'_>, op: &Op) -> Html {
             <h3>{ op.kind.name() }{ " " }<code>{ op.key.as_str() }</code>{ value }{ " " }
                 <span class="quiet">{ &op.id }</span></h3>
             <dl class="facts">
-                <dt>{ "client" }</dt><dd>{ format!("{}, through {}", op.client, view.name(op.via)) }</dd>
+                <dt>{ "client" }</dt><dd>{ format!("{}, through {}", view.client(&op.client), view.name(op.via)) }</dd>
                 if let Some((node, _)) = coordinator {
                     <dt>{ "coordinator" }</dt><dd>{ view.name(node) }</dd>
                 }

@@ -25,7 +25,7 @@ pub(crate) fn ViewTabs() -> Html {
     let offered = |view: &StageView| {
         let is_common = [StageView::RING, StageView::QUORUM, StageView::SEQUENCE].contains(view);
         let session = page.session();
-        let has_charts = || session.own_recording().load_period(session.position()).is_some();
+        let has_charts = || session.recording().load_period(session.position()).is_some();
         let has_tab = view.has_tab(session.recording().setup()) || *view == StageView::CHARTS && has_charts();
         *view == shown || (is_common || !is_folded) && has_tab
     };

@@ -16,7 +16,7 @@ pub(crate) fn Timeline() -> Html {
     let page = use_page();
     let input = use_node_ref();
     let session = page.session();
-    let (position, len) = (session.position(), session.recording().len());
+    let (position, len) = (session.position(), session.last_position());
     let [event, time] = moment(&session);
     let words = format!("{event}, {time}");
     {
@@ -79,7 +79,7 @@ pub(crate) fn Timeline() -> Html {
 
 /// The clock's position and time as labels, such as `event 18 of 52` and `5.3 ms`.
 pub(super) fn moment(session: &Session) -> [String; 2] {
-    [format!("event {} of {}", session.position(), session.recording().len()), session.time().to_string()]
+    [format!("event {} of {}", session.position(), session.last_position()), session.time().to_string()]
 }
 
 /// Bands where a fault was in force, up to the clock's position.

@@ -47,14 +47,14 @@ fn Lines() -> Html {
     let sifted = use_mut_ref(Sifted::default);
     let size = use_size(&pane);
     let session = page.session();
-    let (position, len) = (session.position(), session.recording().len());
+    let (position, len) = (session.position(), session.last_position());
     let playing = session.playing();
     let filter = in_force(&page);
     let shown = {
         let trace = session.recording().trace();
         let mut sifted = sifted.borrow_mut();
-        let found = if session.is_close_up() {
-            Some(sifted.follow_close_up(session.generation(), session.recording(), &filter))
+        let found = if let Some(close_up) = session.close_up() {
+            Some(sifted.follow_close_up(session.generation(), session.recording().trace(), close_up, &filter))
         } else {
             (!filter.is_empty()).then(|| sifted.follow(session.generation(), trace, &filter))
         };
@@ -118,8 +118,8 @@ fn Lines() -> Html {
 /// The buttons above the lines: one folds them away, the other opens the filter.
 fn head(page: &Page, small: bool, folded: bool) -> Html {
     let session = page.session();
-    let place = (!session.plays_traffic())
-        .then(|| format!("{} of {}", session.position(), session.recording().len()));
+    let place =
+        (!session.plays_traffic()).then(|| format!("{} of {}", session.position(), session.last_position()));
     let on = |action: UiAction| {
         let page = page.clone();
         Callback::from(move |_: MouseEvent| page.dispatch(action.clone()))

@@ -110,7 +110,7 @@ fn slider(page: &Page, which: Quorum, hint: &'static str, config: &Config) -> Ht
 /// A narrow window shows the meaning far below the sliders. Traffic needs the kind of quorum in view, so that then goes with the sliders.
 fn has_had_traffic(page: &Page) -> bool {
     let session = page.session();
-    session.own_recording().load_period(u64::MAX).is_some()
+    session.recording().load_period(u64::MAX).is_some()
 }
 
 fn sloppy(page: &Page, config: &Config) -> Html {

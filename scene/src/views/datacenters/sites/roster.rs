@@ -5,6 +5,7 @@ use super::floor::Site;
 use crate::View;
 use crate::facts::actions;
 use crate::facts::client::{has_failed, recent_requests};
+use crate::facts::close_up::CloseUp;
 use crate::narration::label;
 use ringside_core::NodeId;
 use ringside_core::order::by_number;
@@ -38,13 +39,13 @@ impl SiteClient<'_> {
 /// The clients, by datacenter and then in the order of their first request.
 pub(super) fn clients<'a>(view: &View<'a>, sites: &[Site<'a>]) -> Vec<SiteClient<'a>> {
     let site_of = |via: NodeId| sites.iter().position(|site| site.nodes.contains(&via));
-    let selected = view.op().filter(|op| !op.is_of_workload() && !op.is_preloaded());
+    let selected = view.op().filter(|op| view.shows(op) && !op.is_preloaded());
     // Under a workload the nodes show one of its keys, and an earlier answer would seem to be about that.
-    let is_workload = view.op().is_some_and(Op::is_of_workload);
+    let is_workload = view.op().is_some_and(|op| !view.shows(op));
     let requests: Vec<&Op> =
         selected.into_iter().chain(recent_requests(view)).filter(|_| !is_workload).collect();
-    let close_up = view.recording.close_up();
-    let followed = close_up.into_iter().flat_map(|it| [it.first(), it.subject()]);
+    let close_up = view.close_up();
+    let followed = close_up.into_iter().flat_map(CloseUp::requests);
     let followed =
         followed.filter_map(|request| view.trace().op(request)).map(|op| (op.client.as_str(), op.via));
     let planned = actions(view.recording).take(SEARCHED).filter(|_| close_up.is_none()).filter_map(|act| {
@@ -79,7 +80,7 @@ pub(super) fn clients<'a>(view: &View<'a>, sites: &[Site<'a>]) -> Vec<SiteClient
 fn placeholder<'a>(view: &View<'a>, site: usize) -> SiteClient<'a> {
     let number = site.min(PLACEHOLDERS.len() - 1);
     let label = match number {
-        _ if view.recording.has_scripted_requests() || view.recording.close_up().is_some() => String::new(),
+        _ if view.recording.has_scripted_requests() || view.close_up().is_some() => String::new(),
         0 => label::client(view, PLACEHOLDERS[0]),
         _ => view.say_number("client {n}", number + 1),
     };

@@ -68,7 +68,7 @@ pub(super) fn coordinator_notes<'a>(
     dial: &Dial,
     staging: &Staging<'a>,
 ) -> Option<(NodeId, Vec<String>)> {
-    let (node, _) = staging.request?.coordinator.filter(|_| !dial.bare && dial.around)?;
+    let (node, _) = view.coordinator(staging.request?).filter(|_| !dial.bare && dial.around)?;
     let last = View { position: staging.last_position(view), ..*view };
     let is_repaired = staging.request.is_some_and(|op| requests::repaired(&last, op).contains(&node));
     Some((

@@ -120,7 +120,7 @@ impl Card {
             let fitting = within(siblings as f64).or_else(|| within(1.0)).cloned();
             let holders = fitting.or(shortest).filter(|words| !words.is_empty());
             // An author who hides the writers of the tree hides them here too.
-            let client = write.client().filter(|client| write.writer(view).contains(client));
+            let client = write.client(view).filter(|client| write.writer(view).contains(client));
             Self {
                 client_width: client.map_or(0.0, |client| CLIENT.width(client)),
                 client: client.map(str::to_owned),

@@ -65,7 +65,7 @@ impl<'a> Tree<'a> {
             writes::to_come(view, &so_far.first()?.op.key, MOST_VERSIONS_IN_TREE.checked_sub(so_far.len())?);
         let writes = [so_far, &to_come].concat();
         let versions = Versions::by_descent(view, &writes, 0);
-        let at_the_end = View { position: view.recording.len(), ..*view };
+        let at_the_end = View { position: view.end().position, ..*view };
         let cards = Card::all(&at_the_end, &versions, &writes, width, hidden);
         let has_clocks = !hidden.has(Detail::Timestamps)
             && writes.iter().any(|write| write.clock_offset_label(view).is_some());

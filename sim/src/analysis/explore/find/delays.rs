@@ -5,8 +5,8 @@ use super::draw::{Draw, insert, slow_link};
 use super::plan::{Move, Wait};
 use crate::check::guarantee::Fault;
 use crate::history::trace::Op;
-use crate::history::trace::Slice;
 use crate::model::act::Act;
+use crate::support::growing::Slice;
 use crate::world::Detail;
 use ringside_core::{NodeId, Span};
 

@@ -7,11 +7,11 @@ use super::plan::{Move, Wait};
 use crate::check::guarantee::Fault;
 use crate::check::{self, Cause};
 use crate::history::trace::Op;
-use crate::history::trace::Slice;
 use crate::model::act::{Act, OperationKind};
 use crate::model::claim::Claim;
 use crate::model::setup::Setup;
 use crate::support::delay::Delay;
+use crate::support::growing::Slice;
 use ringside_core::{Kind, Siblings, Span, Versions};
 
 use crate::world::Detail;

@@ -145,7 +145,7 @@ pub(super) fn involved_nodes(view: &View<'_>) -> BTreeSet<NodeId> {
     let owners = view.key().map(|key| view.snapshot.owners(key)).unwrap_or_default();
     let op = view.steady_op();
     let asked = op.map(|op| op.via);
-    let coordinator = op.and_then(|op| op.coordinator).map(|(node, _)| node);
+    let coordinator = op.and_then(|op| view.coordinator(op)).map(|(node, _)| node);
     owners.into_iter().chain(asked).chain(coordinator).chain(view.selection.node).collect()
 }
 
