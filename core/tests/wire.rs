@@ -1,7 +1,7 @@
 //! Runs a cluster as if its nodes were separate processes: every message, request, response and disk is serialised and
 //! deserialised. Corrupted messages must be rejected or harmless.
 
-use ringside_core::ring::Member;
+use ringside_core::ring::{Member, RingOptions};
 use ringside_core::*;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -201,6 +201,31 @@ fn a_cluster_works_over_a_wire() {
 }
 
 #[test]
+fn a_joiner_gets_the_token_that_was_placed_after_the_others_had_started() {
+    let placed =
+        |options: RingOptions, (name, position)| options.with_token(name, position).expect("it is free");
+    let founders = [("A", 10), ("B", 30), ("C", 50), ("D", 70), ("E", 90)]
+        .into_iter()
+        .fold(RingOptions::default(), placed);
+    let tokens_of_joiner = |later: &RingOptions| {
+        let mut run = Run::new(&Config::default());
+        run.cluster = run.cluster.with_ring(&founders).expect("it has these nodes");
+        ["A", "B", "C", "D", "E", "F"].iter().for_each(|name| run.start(name, 0, Disk::default()));
+        run.nodes.values_mut().for_each(|node| node.place_joiners(later));
+        run.handle(NodeId(5), Input::Admin(Admin::Wish(Want::Join)));
+        run.pass(Span::from_secs(20));
+        let on_ring = |node: &Node| {
+            node.ring().tokens().iter().any(|it| (it.node, it.position) == (NodeId(5), later.to_ring(20)))
+        };
+        assert!(run.plan().has(NodeId(5)), "it has joined");
+        run.nodes.values().filter(|node| on_ring(node)).count()
+    };
+    let extended = placed(founders.clone(), ("F", 20));
+    assert_eq!(tokens_of_joiner(&extended), 6);
+    assert_eq!(tokens_of_joiner(&placed(extended, ("A", 15))), 0, "these options would move a member");
+}
+
+#[test]
 fn what_would_break_a_node_is_refused() {
     fn refused<T: Serialize + DeserializeOwned + Debug>(good: &T, part: &str, spoiled: &str, why: &str) {
         let text = serde_json::to_string(good).expect("it can be written");
@@ -261,7 +286,7 @@ fn a_node_copes_with_a_last_number_of_its_own() {
 #[test]
 fn a_ring_keeps_its_options_and_has_its_released_form_without_them() {
     let cluster = || Cluster::new(Config::default(), &["A", "B"]).unwrap();
-    let options = ring::RingOptions::default().with_merkle(merkle::Shape::new(2, 2).unwrap());
+    let options = RingOptions::default().with_merkle(merkle::Shape::new(2, 2).unwrap());
     let options =
         options.with_token("A", 10).unwrap().with_vnodes("B", 2).unwrap().with_key(key(0), 5).unwrap();
     let placed = cluster().with_ring(&options).unwrap();

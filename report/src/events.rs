@@ -54,8 +54,8 @@ impl Writer<'_> {
             What::Act { step, act, request } => {
                 json!({ "event": "act", "step": step, "op": request.map(|request| self.op(request)), "act": self.act(act) })
             }
-            What::Asked(operation, request) => {
-                let act = self.operation(operation);
+            What::Asked(_, request) => {
+                let act = self.operation(&self.trace.operation_of_workload(*request));
                 json!({ "event": "asked", "op": self.op(*request), "act": act })
             }
             What::Delivered(id) => json!({ "event": "delivered", "message": self.message(*id) }),

@@ -78,10 +78,11 @@ impl Cursor {
     pub(crate) const fn without_trees() -> Self {
         Self { at: None, last: SnapshotCache::without_trees() }
     }
+}
 
-    /// The position that its world has reached.
-    pub(crate) fn position(&self) -> u64 {
-        self.at.as_ref().map_or(0, World::position)
+impl Derivation for Cursor {
+    fn rewind(&mut self, _: &Recording, position: u64) {
+        self.at.take_if(|world| world.position() > position);
     }
 }
 
@@ -430,10 +431,10 @@ impl Recording {
         position - self.checkpoints[self.checkpoints_until(position) - 1].world.position()
     }
 
-    /// A snapshot of the world at a position.
+    /// A snapshot of the world at a position. It replays from the last snapshot, if no checkpoint is nearer.
     #[must_use]
     pub fn snapshot(&self, position: u64) -> Snapshot {
-        self.snapshot_from(&mut Cursor::default(), position)
+        self.derived(|cursor: &mut Cursor| self.snapshot_from(cursor, position))
     }
 
     /// As [`Recording::snapshot`], but faster for a caller that visits many positions, mostly in ascending order.

@@ -165,14 +165,14 @@ fn what_takes_long_is_said_to_be_busy_before_it_is_done() {
              .observe(status, {childList: true, characterData: true, subtree: true});",
         &[],
     );
-    page.get("form", "New node").get("button", "Join").click();
-    page.button("Node F, not joined yet").wait_gone();
-    assert!(!text(&page.execute("return said.join()", &[])).contains("Busy"), "a short way is not worth it");
-    page.button("Undo").click();
     visit.scrub(2900);
     visit.wait_moment("far on", |now| now.event == 2_900);
     page.get("form", "New node").get("button", "Join").click();
     page.button("Node F, joining").wait();
+    assert!(!text(&page.execute("return said.join()", &[])).contains("Busy"), "a join replays nothing");
+    visit.pick("Rebalancing");
+    page.button("Hash again").click();
+    page.wait_until("it has been busy", "said.join().includes('Busy')");
     let said = text(&page.execute("return said.join()", &[]));
     assert!(said.contains("Busy: restarting the run and replaying it up to here …true"), "{said}");
     page.assert_no_errors();

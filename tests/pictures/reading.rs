@@ -251,7 +251,7 @@ pub(crate) fn succeeded(op: &Op, by: u64) -> bool {
 }
 
 pub(crate) fn replies(op: &Op) -> Vec<NodeId> {
-    op.end.as_ref().map(|end| end.replies.clone()).unwrap_or_default()
+    op.end.as_ref().map(|end| end.replies.to_vec()).unwrap_or_default()
 }
 
 pub(crate) fn value(op: &Op) -> Option<&str> {

@@ -7,6 +7,7 @@ use super::tombstones::Tombstone;
 use super::transfer::Transfer;
 use crate::id::{Key, NodeId, RequestId};
 use crate::version::Siblings;
+use alloc::boxed::Box;
 use alloc::vec::Vec;
 
 /// A message with its sender and receiver. The host delivers it to `to` as [`Input::Delivered`](crate::Input::Delivered).
@@ -104,13 +105,13 @@ pub enum Message {
     },
     /// First owner of a deleted key to a member: confirm that the tombstone can be collected, or drop it.
     Collect {
-        /// Which tombstone.
-        tombstone: Tombstone,
+        /// Which tombstone. It is boxed, since it would double the size of every message.
+        tombstone: Box<Tombstone>,
     },
     /// Member to first owner: the response to [`Message::Collect`].
     CollectAck {
         /// The request being answered.
-        tombstone: Tombstone,
+        tombstone: Box<Tombstone>,
         /// Whether this member agrees to the collection.
         confirmed: bool,
     },

@@ -35,6 +35,7 @@ use crate::mutant::Mutant;
 use crate::ring::Ring;
 use crate::time::Time;
 use crate::version::{Content, Siblings, Version, VersionVector};
+use alloc::boxed::Box;
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::sync::Arc;
 use rpds::{RedBlackTreeMapSync, RedBlackTreeSetSync};
@@ -283,7 +284,7 @@ impl Collection {
         turn: &mut Turn<'_>,
         state: &mut CollectionState<'_>,
         from: NodeId,
-        asked: Tombstone,
+        asked: Box<Tombstone>,
     ) {
         if asked.drop {
             state.forget_written(&asked.key, &asked.clock);
@@ -386,7 +387,7 @@ impl Round {
         for to in &self.waiting {
             let Self { attempt, entry, dropping: drop, .. } = *self;
             let tombstone = Tombstone { attempt, key: key.clone(), entry, clock: self.clock.clone(), drop };
-            turn.out.send(turn.me, *to, Message::Collect { tombstone });
+            turn.out.send(turn.me, *to, Message::Collect { tombstone: Box::new(tombstone) });
         }
     }
 }

@@ -11,8 +11,6 @@ use ringside_sim::{Act, Deed, MessageId, Network, NodeSnapshot, NodeState, Snaps
 
 /// Simulating more events than this takes noticeably long.
 const NOTICED: u64 = 2_000;
-/// Copying the records of more events than this takes noticeably long.
-const NOTICED_COPIES: u64 = 40_000;
 
 /// The most nodes whose beliefs are examined. Each has one about every other node, so more would cost a frame.
 const MOST_OBSERVERS: usize = 32;
@@ -139,7 +137,7 @@ impl Run {
 
     /// Whether a manual action at the clock's position would take noticeably long.
     pub(crate) fn acts_slowly(&self) -> bool {
-        self.position() > NOTICED_COPIES || self.recording().run_again(self.position()) > NOTICED
+        self.recording().run_again(self.position()) > NOTICED
     }
 
     /// Whether replaying the run up to the clock's position takes noticeably long.

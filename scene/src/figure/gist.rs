@@ -158,7 +158,7 @@ impl Answer {
 
 impl Tally {
     fn of(view: &View<'_>, op: &Op) -> Self {
-        let mut counted = op.end_by(view.position).map(|end| end.replies.clone()).unwrap_or_default();
+        let mut counted = op.end_by(view.position).map(|end| end.replies.to_vec()).unwrap_or_default();
         counted.sort_unstable();
         let requests = legs(view, op).into_iter().filter(|leg| matches!(leg.kind, Kind::Write | Kind::Read));
         let mut asked: Vec<NodeId> = requests.map(|leg| leg.ends[1]).collect();

@@ -134,7 +134,9 @@ fn of(view: &View<'_>, event: &Event) -> Sentence {
             members::action(view, event, act)
         }
         What::Act { act, .. } => actions::action(view, act),
-        What::Asked(operation, request) => requests::asked(view, event, operation, Some(*request)),
+        What::Asked(_, request) => {
+            requests::asked(view, event, &view.trace().operation_of_workload(*request), Some(*request))
+        }
         What::Delivered(id) => {
             let record = view.trace().message(*id);
             let usual = probes::delivered(view, event, record)

@@ -148,7 +148,7 @@ fn concerns(trace: &Trace, event: &Event, node: NodeId) -> bool {
             let nodes = act.nodes();
             nodes.is_empty() || nodes.contains(&node)
         }
-        What::Asked(operation, _) => operation.via == node,
+        What::Asked(via, _) => *via == node,
         What::Delivered(id) | What::Waits(id) | What::Lost(id, _) => {
             let envelope = &trace.message(*id).envelope;
             envelope.from == node || envelope.to == node
@@ -164,7 +164,7 @@ fn is_about(trace: &Trace, event: &Event, key: &Key) -> bool {
     let asks = |request: RequestId| trace.op(request).is_some_and(|op| op.key == *key);
     let itself = match &event.what {
         What::Act { act, .. } if let Act::Operation(operation) = &**act => operation.key == *key,
-        What::Asked(operation, _) => operation.key == *key,
+        What::Asked(_, request) => asks(*request),
         What::Act { .. } => false,
         What::Delivered(id) | What::Waits(id) | What::Lost(id, _) => {
             let message = &trace.message(*id).envelope.message;

@@ -84,3 +84,70 @@ impl Story {
         story
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use ringside_core::{Kind, NodeId, Time};
+    use ringside_sim::rng::{Purpose, Rng};
+    use ringside_sim::{Act, Matcher, Scenario};
+
+    /// The run with an action at a position, or without its last one.
+    fn changed(run: &Recording, position: u64, dice: &mut Rng) -> Option<Recording> {
+        let nodes = run.setup().names.len();
+        let node = NodeId(dice.below(5) as u32);
+        let hints = Matcher { kind: Some(Kind::Hint), ..Matcher::default() };
+        let act = match dice.below(13) {
+            0 | 1 => Act::Crash(node),
+            2..5 => run
+                .snapshot(position)
+                .nodes
+                .iter()
+                .find(|it| !it.runs())
+                .map_or(Act::Heal, |it| Act::Restart(it.id)),
+            5 => Act::Repair(node),
+            6 => Act::Note,
+            7 => Act::Hold(hints),
+            8 => Act::Release(hints),
+            9 => Act::StopWorkloads,
+            10 => return run.undo(),
+            _ => {
+                let file = run.file().edited(|it| {
+                    it.setup.welcome(&format!("N{nodes}")).unwrap();
+                });
+                let join = Act::Join(NodeId(nodes as u32));
+                return run.with_file(file, position).branch(position, Time::ZERO, join).ok();
+            }
+        };
+        run.branch(position, Time::ZERO, act).ok()
+    }
+
+    #[test]
+    fn the_story_of_a_branch_equals_one_that_is_read_from_the_beginning() {
+        let mut skipped = 0;
+        for seed in 0..40 {
+            let text = format!(
+                "ringside = 2\nseed = {seed}\ncluster = {{ gossip = '100ms', anti_entropy = '300ms' }}
+                 network = {{ delay = 'exponential 20ms', loss = '3%' }}
+                 step = [{{ workload = {{ rate = 100, for = '8s', keys = 4, clients = 3 }} }}]"
+            );
+            let mut dice = Rng::new(seed, Purpose::Scenario);
+            let mut run = Recording::new(Scenario::parse(&text).unwrap());
+            run.run_on(1_500);
+            let mut story = Story::of(&run);
+            for _ in 0..12 {
+                let rewound = if dice.below(3) == 0 { dice.below(run.len()) } else { dice.below(200) };
+                let Some(branch) = changed(&run, run.len().saturating_sub(rewound), &mut dice) else {
+                    continue;
+                };
+                run = branch;
+                story.milestones.keep_for(&run, true);
+                skipped += story.milestones.passed.last().map_or(0, |(reader, _)| reader.position);
+                run.run_on(dice.below(1_500));
+                story = story.continued_in(&run, true);
+                assert_eq!(story.beats(), Story::of(&run).beats(), "seed {seed}: {:?}", run.acts());
+            }
+        }
+        assert!(skipped > 200_000, "only {skipped} events were not read again");
+    }
+}

@@ -187,7 +187,7 @@ impl<'a> Copies<'a> {
                 self.record_message(envelope.to, &envelope.message, event.at);
                 envelope.to
             }
-            What::Asked(operation, _) => operation.via,
+            What::Asked(via, _) => *via,
             What::Woke(node, _) | What::Took(node, _) => *node,
             What::Act { request, .. } => request
                 .and_then(|request| self.evidence.trace.op(request))

@@ -56,7 +56,7 @@ fn broken(history: &History<'_>, missed: &Missed<'_>) -> Finding {
         get.op.start,
         returned_instead(history, get, due.write),
     );
-    Finding::broken(Claim::FreshReads, &[due.write, get.op], get.end.replies.clone(), why)
+    Finding::broken(Claim::FreshReads, &[due.write, get.op], get.end.replies.to_vec(), why)
         .occurred_at(get.end.position, reason::missed(history, missed))
 }
 

@@ -158,7 +158,8 @@ impl<'a> Register<'a> {
             },
         };
         let last = ops.iter().filter(|op| !op.kind.is_write()).max_by_key(|op| op.start_at);
-        let nodes = last.and_then(|op| self.history.end(op)).map_or_else(Vec::new, |end| end.replies.clone());
+        let nodes =
+            last.and_then(|op| self.history.end(op)).map_or_else(Vec::new, |end| end.replies.to_vec());
         Violation { position, ops, nodes, why, reason }
     }
 
@@ -363,7 +364,7 @@ fn many_at_once<'a>(history: &'a History<'a>, get: Get<'a>) -> Violation<'a> {
         writes[at + 1..].iter().filter_map(|other| reason::concurrent(history, one, other))
     });
     let reason = pairs.next().or_else(|| reason::superseded_sibling(history, get));
-    Violation { position: get.end.position, ops, nodes: get.end.replies.clone(), why, reason }
+    Violation { position: get.end.position, ops, nodes: get.end.replies.to_vec(), why, reason }
 }
 
 /// The violation that a get returned a value whose write had failed, or that no operation wrote.
@@ -378,7 +379,7 @@ fn from_nowhere<'a>(history: &'a History<'a>, get: Get<'a>) -> Violation<'a> {
         get.end.at
     );
     let ops = writes.into_iter().chain([get.op]).collect();
-    Violation { position: get.end.position, ops, nodes: get.end.replies.clone(), why, reason: None }
+    Violation { position: get.end.position, ops, nodes: get.end.replies.to_vec(), why, reason: None }
 }
 
 #[cfg(test)]

@@ -216,7 +216,7 @@ fn broken(history: &History<'_>, snapshot: &Snapshot, lost: &Lost<'_>, count: Op
     });
     let count = count.map(|count| count + " For example, ").unwrap_or_default();
     let why = format!("{count}{wrote}. {when}, or a write that supersedes it.");
-    Finding::broken(Claim::NoLostWrites, &[op], end.replies.clone(), why)
+    Finding::broken(Claim::NoLostWrites, &[op], end.replies.to_vec(), why)
 }
 
 #[cfg(test)]

@@ -251,7 +251,7 @@ fn read_after_collection<'a>(
             get.op.id,
             written(put),
         );
-        let finding = Finding::broken(Claim::NoResurrection, &[put, delete, get.op], get.end.replies.clone(), why);
+        let finding = Finding::broken(Claim::NoResurrection, &[put, delete, get.op], get.end.replies.to_vec(), why);
         Some(if has_grace_period(evidence, at) {
             let restored = restored(evidence, put, &get.end.replies, get.end.position);
             finding.occurred_at(get.end.position, restored.or(Some(Reason::Grace { position: at })))

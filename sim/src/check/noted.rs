@@ -29,7 +29,7 @@ pub(super) fn notes_until(trace: &Trace, until: u64) -> impl Iterator<Item = (u6
 fn node(trace: &Trace, event: &Event) -> NodeId {
     match &event.what {
         What::Delivered(id) | What::Waits(id) | What::Lost(id, _) => trace.message(*id).envelope.to,
-        What::Asked(operation, _) => operation.via,
+        What::Asked(via, _) => *via,
         What::Woke(node, _) | What::Took(node, _) => *node,
         What::Act { request: Some(request), .. } | What::GaveUp(request) => {
             trace.op(*request).map_or(NodeId::default(), |op| op.via)

@@ -144,7 +144,7 @@ impl<'a> DiskTracker<'a> {
                 let message = self.evidence.trace.message(*id);
                 self.apply_notes(message.envelope.to, event, Some(message));
             }
-            What::Asked(operation, _) => self.apply_notes(operation.via, event, None),
+            What::Asked(via, _) => self.apply_notes(*via, event, None),
             What::Woke(node, _) | What::Took(node, _) => self.apply_notes(*node, event, None),
             What::Waits(_) | What::Lost(..) | What::GaveUp(_) => {}
         }

@@ -56,7 +56,7 @@ fn broken(history: &History<'_>, missed: &Missed<'_>) -> Finding {
         history.setup.name(get.op.via),
         returned_instead(history, get, due.write),
     );
-    Finding::broken(Claim::ReadYourWrites, &[due.write, get.op], get.end.replies.clone(), why)
+    Finding::broken(Claim::ReadYourWrites, &[due.write, get.op], get.end.replies.to_vec(), why)
         .occurred_at(get.end.position, reason::missed(history, missed))
 }
 

@@ -85,8 +85,8 @@ impl Story {
             start_at: 0,
             coordinator: None,
             own: None,
-            sent: Vec::new(),
-            hinted: Vec::new(),
+            sent: smallvec::SmallVec::new(),
+            hinted: Box::default(),
             end: None,
         });
         OpBuilder { story: self, ends: 0 }
@@ -203,12 +203,13 @@ impl Story {
 
     /// A node notes this in event number `at`.
     pub(super) fn notes(&mut self, at: u64, note: Note) {
-        let notes = &mut self.event(at).notes;
+        let mut notes = self.event(at).notes.to_vec();
         // A fallback that coordinates a write stores it only as a hint.
         if matches!(note, Note::HintStored { .. }) {
             notes.retain(|earlier| !matches!(earlier, Note::Stored { .. }));
         }
         notes.push(note);
+        self.event(at).notes = notes.into();
     }
 
     /// Event number `at` is one of this node.
@@ -240,9 +241,9 @@ impl Story {
             self.trace.records().events.push(Event {
                 at,
                 what,
-                notes: Vec::new(),
-                sent: Vec::new(),
-                answers: Vec::new(),
+                notes: Box::default(),
+                sent: smallvec::SmallVec::new(),
+                answers: Box::default(),
             });
         }
         self.trace.records().events.get_mut(position - 1).unwrap()
@@ -332,7 +333,8 @@ impl OpBuilder<'_> {
         let notes = dot.map(|dot| {
             [Note::Minted { request, key: key.clone(), dot }, Note::Stored { request, key, changed: true }]
         });
-        self.story.event(start).notes.extend([taken].into_iter().chain(notes.into_iter().flatten()));
+        let event = self.story.event(start);
+        event.notes = event.notes.iter().cloned().chain([taken]).chain(notes.into_iter().flatten()).collect();
         self
     }
 
@@ -382,7 +384,8 @@ impl OpBuilder<'_> {
         let position = self.ends;
         let replies = vec![self.op().via];
         let at = Time::from_micros(position * 1_000);
-        self.op().end = Some(OpEnd { at, position, outcome, returned, replies, failure: None });
+        self.op().end =
+            Some(OpEnd { at, position, outcome, returned, replies: replies.into(), failure: None });
     }
 
     /// It is acknowledged.

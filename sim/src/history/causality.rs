@@ -150,13 +150,13 @@ struct Asked {
     saw: Arc<Writes>,
     write: Option<(Dot, WriteId)>,
     /// Further writes of the same request, made because the message to the coordinator was duplicated.
-    again: Vec<(Dot, WriteId)>,
+    again: Box<[(Dot, WriteId)]>,
 }
 
 impl Causality {
     /// Records the next request, whose context truly covers `saw`.
     pub(crate) fn asked(&mut self, saw: Arc<Writes>) {
-        self.requests.push(Asked { saw, write: None, again: Vec::new() });
+        self.requests.push(Asked { saw, write: None, again: Box::default() });
     }
 
     /// Records the dot that was minted for a request.
@@ -169,7 +169,7 @@ impl Causality {
         if asked.write.is_none() {
             asked.write = Some((dot, id));
         } else {
-            asked.again.push((dot, id));
+            asked.again = asked.again.iter().copied().chain([(dot, id)]).collect();
         }
         id
     }

@@ -18,28 +18,28 @@ pub use message::{Fate, Loss, MessageRecord, Travel};
 pub use op::{Op, OpEnd, OpKind, Origin};
 
 use crate::history::causality::WriteId;
-use crate::model::act::{Act, Operation};
+use crate::model::act::{Act, Carried, Operation, OperationKind};
 use crate::model::setup::Setup;
 use crate::support::growing::Growing;
 use ringside_core::node::message::Unserved;
 use ringside_core::node::outbox::Answer;
 use ringside_core::{Config, Dot, Envelope, Level, Message, NodeId, Note, RequestId, Time, Version, Wake};
+use smallvec::SmallVec;
 use std::collections::BTreeMap;
-use std::sync::Arc;
 
 /// One event. The position that it leads to is its index in [`Trace::events`] plus one.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Event {
     /// The simulated time.
     pub at: Time,
     /// What happened.
     pub what: What,
     /// What the nodes involved reported during this event, in order.
-    pub notes: Vec<Note>,
+    pub notes: Box<[Note]>,
     /// The messages that were sent in it.
-    pub sent: Vec<MessageId>,
+    pub sent: SmallVec<MessageId, 4>,
     /// Answers that reached clients in it.
-    pub answers: Vec<(RequestId, Answer)>,
+    pub answers: Box<[(RequestId, Answer)]>,
 }
 
 /// The kinds of event.
@@ -54,8 +54,8 @@ pub enum What {
         /// The request that an operation became.
         request: Option<RequestId>,
     },
-    /// A client of a workload sends this request.
-    Asked(Arc<Operation>, RequestId),
+    /// A client of a workload sends this request to this node.
+    Asked(NodeId, RequestId),
     /// A node processed a message: on arrival or, if the node was paused then, after it was resumed.
     Delivered(MessageId),
     /// A message arrived at a node that is paused, and waits there.
@@ -180,6 +180,21 @@ impl Trace {
     #[must_use]
     pub fn op(&self, request: RequestId) -> Option<&Op> {
         self.ops.get(request.0)
+    }
+
+    /// What a workload's client has asked for in a [`What::Asked`]: a get, or a put with the context of its session.
+    ///
+    /// # Panics
+    /// When the request is of another trace.
+    #[must_use]
+    pub fn operation_of_workload(&self, request: RequestId) -> Operation {
+        let op = self.op(request).expect("the request is one of this trace");
+        let kind = if let OpKind::Put(value) = &op.kind {
+            OperationKind::Put { value: value.clone(), context: Carried::Session }
+        } else {
+            OperationKind::Get
+        };
+        Operation { id: op.id.clone(), client: op.client.clone(), via: op.via, key: op.key.clone(), kind }
     }
 
     /// The operations that clients made: all but those that preload data.

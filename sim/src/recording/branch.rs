@@ -2,7 +2,7 @@
 
 use super::derived::Derived;
 use super::room::Room;
-use super::{Placed, Recording};
+use super::{Checkpoint, Placed, Recording};
 use crate::model::act::Act;
 use crate::world::World;
 use ringside_core::Time;
@@ -18,16 +18,19 @@ impl Recording {
     pub fn branch(&self, position: u64, at: Time, act: Act) -> Result<Self, String> {
         let position = position.min(self.len());
         self.admit(position, &act)?;
-        let world = self.world(position);
-        if let Act::ToMessage { message, deed } = act {
-            world.admits(message, deed)?;
-        }
-        let latest = world.next_at().unwrap_or(Time::from_micros(u64::MAX));
-        let at = at.min(latest).max(world.now());
+        let message = if let Act::ToMessage { message, deed } = act { Some((message, deed)) } else { None };
         let mut acts: Vec<Placed> =
             self.acts.iter().filter(|placed| placed.after < position).cloned().collect();
-        acts.push(Placed { after: position, at, act });
-        Ok(self.with_other_acts(acts, position, position + 1))
+        acts.push(Placed { after: position, at: at.max(self.trace.time_of(position)), act });
+        let mut branch = self.with_other_acts(acts, position);
+        if let Some((message, deed)) = message {
+            branch.head.admits(message, deed)?;
+        }
+        if let (Some(placed), Some(next)) = (branch.acts.last_mut(), branch.head.next_at()) {
+            placed.at = placed.at.min(next);
+        }
+        branch.run_on(1);
+        Ok(branch)
     }
 
     /// The run with several manual actions at one moment, each as in [`Recording::branch`].
@@ -46,12 +49,12 @@ impl Recording {
     #[must_use]
     pub fn undo(&self) -> Option<Self> {
         let (last, before) = self.acts.split_last()?;
-        Some(self.with_other_acts(before.to_vec(), last.after, last.after))
+        Some(self.with_other_acts(before.to_vec(), last.after))
     }
 
-    /// The run with other manual actions, simulated up to `position`. The actions before `same` are unchanged, so the new run
+    /// The run with other manual actions, simulated up to the position `same`. The actions before that are unchanged, so the new run
     /// continues from the last checkpoint up to there.
-    pub(super) fn with_other_acts(&self, acts: Vec<Placed>, same: u64, position: u64) -> Self {
+    pub(super) fn with_other_acts(&self, acts: Vec<Placed>, same: u64) -> Self {
         let mut recording =
             self.resume_from_checkpoint(&acts, same).unwrap_or_else(|| Self::open(self.file.clone(), acts));
         recording.mark_picked(self.picked.iter().copied().filter(|index| self.acts[*index].after < same));
@@ -63,9 +66,19 @@ impl Recording {
             .collect();
         recording.scripted = self.acts[..self.scripted].partition_point(|placed| placed.after < same);
         recording.repeated = self.repeated;
-        recording.run_on(position.saturating_sub(recording.len()));
+        recording.run_on(same.saturating_sub(recording.len()));
+        recording.keep_fork();
         recording.derived = self.derived.until(same.min(recording.len()));
         recording
+    }
+
+    /// Takes a checkpoint where a branch begins, in place of that of an earlier fork. The next snapshots and actions are near it.
+    fn keep_fork(&mut self) {
+        self.checkpoints.retain(|checkpoint| checkpoint.world.position().is_multiple_of(self.every));
+        if !self.len().is_multiple_of(self.every) {
+            let size = self.head.size();
+            self.checkpoints.push(Checkpoint { world: Arc::new(self.head.clone()), size, room: self.room });
+        }
     }
 
     /// The run up to the last checkpoint that is not after `same`, with these actions. `None` where it has to restart from the

@@ -11,7 +11,7 @@ impl Recording {
     pub fn with_file(&self, file: ScenarioFile, position: u64) -> Self {
         let acts = self.acts.iter().filter(|placed| placed.after < position).cloned().collect();
         if let Some(grown) = self.with_more_machines(&file) {
-            return grown.with_other_acts(acts, position, position);
+            return grown.with_other_acts(acts, position);
         }
         let mut recording = Self::open(file, acts);
         recording.mark_picked(self.picked.iter().copied());

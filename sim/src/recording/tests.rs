@@ -1,5 +1,6 @@
 use super::*;
 use crate::history::snapshot::NodeState;
+use crate::history::trace::{Failure, Origin};
 use crate::model::act::{Carried, Matcher, Operation, OperationKind};
 use crate::model::references::OpOutcome;
 use crate::model::scenario::{Step, When};
@@ -91,6 +92,18 @@ fn without_acknowledgements_a_put_is_unknown_and_a_later_get_repairs() {
     assert_eq!(end("r1").outcome, OpOutcome::Ok);
     let snapshot = recording.snapshot(recording.len());
     assert!(list.iter().all(|node| snapshot.nodes[node.index()].store.get(&Key::new("cart")).is_some()));
+}
+
+#[test]
+fn an_operation_knows_its_origin_and_a_failure_its_cause() {
+    let text = "ringside = 2\ndata = { cart = 'milk' }
+        step = [{ get = { key = 'cart' } }, { workload = { rate = 1, for = '1s' } }, { crash = 'A' }]";
+    let whole = run(Scenario::parse(text).unwrap());
+    let asked = whole.branch(whole.len(), whole.ended(), get("r", "bob", 0)).unwrap();
+    let ops: Vec<_> = asked.trace().ops().iter().map(|op| (op.origin, op.failure())).collect();
+    let manual = (Origin::Manual, Some(Failure::NodeDown));
+    assert_eq!(ops, [(Origin::Preloaded, None), (Origin::Scripted, None), (Origin::Workload, None), manual]);
+    assert_eq!(error(&asked, "r").as_deref(), Some("unavailable: node A is down"));
 }
 
 #[test]

@@ -223,7 +223,8 @@ impl Twin {
     fn branched(original: &Recording, position: u64, at: Time, versus: &Versus, max_events: u64) -> Self {
         let earlier = original.acts.iter().filter(|placed| placed.after < position).cloned();
         let set = Placed { after: position, at, act: Act::Set(versus.change().clone()) };
-        let mut run = original.with_other_acts(earlier.chain([set]).collect(), position, position + 1);
+        let mut run = original.with_other_acts(earlier.chain([set]).collect(), position);
+        run.run_on(1);
         if versus.config().n > run.snapshot(run.len()).replicas() {
             let switches = |note: &Note| matches!(note, Note::Switched { change: Change::Replicas(_), .. });
             let mut copied = run.clone();

@@ -117,7 +117,7 @@ impl World {
         let id = MessageId(self.messages);
         self.messages += 1;
         if self.detail != Detail::Nothing {
-            draft.event.sent.push(id);
+            draft.sent.push(id);
         }
         if self.detail == Detail::Full {
             envelope.hash(&mut self.digest);

@@ -4,7 +4,6 @@
 //! other. The nodes behave exactly as on the full path.
 
 use super::World;
-use crate::history::trace::{Event, What};
 use crate::model::references::MessageId;
 use crate::model::scenario::{Scenario, ScenarioFile};
 use crate::support::rng::{Purpose, Rng};
@@ -50,9 +49,8 @@ impl Detail {
         }
     }
 
-    pub(super) const fn numbers_event(self, event: &Event) -> bool {
-        let is_empty = event.notes.is_empty() && event.sent.is_empty() && event.answers.is_empty();
-        matches!(self, Self::Full | Self::Nothing) || !is_empty || !matches!(event.what, What::Woke(..))
+    pub(super) const fn numbers_idle_timers(self) -> bool {
+        matches!(self, Self::Full | Self::Nothing)
     }
 }
 

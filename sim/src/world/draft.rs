@@ -6,23 +6,39 @@ use crate::history::causality::WriteId;
 use crate::history::trace::{Event, Failure, Loss, OpEnd, Trace, What};
 use crate::model::act::Operation;
 use crate::model::references::{MessageId, OpOutcome};
-use ringside_core::node::outbox::Out;
+use ringside_core::node::outbox::{Answer, Out};
 use ringside_core::{Dot, NodeId, Note, RequestId, Siblings, Time};
-use std::hash::Hash;
+use smallvec::SmallVec;
+use std::hash::{Hash, Hasher};
+use std::mem::discriminant;
 use std::sync::Arc;
 
 /// The output of the current event so far, and the trace that it goes into.
 pub(super) struct Draft<'a> {
-    pub(super) event: Event,
+    at: Time,
+    pub(super) what: What,
+    notes: Vec<Note>,
+    pub(super) sent: SmallVec<MessageId, 4>,
+    pub(super) answers: Vec<(RequestId, Answer)>,
     pub(super) log: Option<&'a mut Trace>,
+    /// The operation of a [`What::Asked`]. It is part of the digest, but the trace has it only as an `Op`.
+    pub(super) asked: Option<Arc<Operation>>,
     /// The operations that ended in this event and that some step is waiting for.
     ended: Vec<Arc<Operation>>,
 }
 
 impl<'a> Draft<'a> {
     pub(super) const fn new(at: Time, what: What, log: Option<&'a mut Trace>) -> Self {
-        let event = Event { at, what, notes: Vec::new(), sent: Vec::new(), answers: Vec::new() };
-        Self { event, log, ended: Vec::new() }
+        Self {
+            at,
+            what,
+            notes: Vec::new(),
+            sent: SmallVec::new(),
+            answers: Vec::new(),
+            log,
+            asked: None,
+            ended: Vec::new(),
+        }
     }
 
     /// Reserves capacity for a node's output. An event's lists live as long as its trace, so they reserve no more than they
@@ -36,9 +52,17 @@ impl<'a> Draft<'a> {
                 Out::Reply(..) => answers += 1,
             }
         }
-        self.event.notes.reserve_exact(notes);
-        self.event.sent.reserve_exact(sent);
-        self.event.answers.reserve_exact(answers);
+        self.notes.reserve_exact(notes);
+        self.sent.reserve_exact(sent);
+        self.answers.reserve_exact(answers);
+    }
+
+    /// Whether the event is a timer that has had no effect.
+    pub(super) fn is_idle(&self) -> bool {
+        matches!(self.what, What::Woke(..))
+            && self.notes.is_empty()
+            && self.sent.is_empty()
+            && self.answers.is_empty()
     }
 
     /// Records that a message was delivered or lost.
@@ -46,7 +70,7 @@ impl<'a> Draft<'a> {
         if id != UNRECORDED
             && let Some(log) = &mut self.log
         {
-            log.arrived(id, self.event.at, position, lost);
+            log.arrived(id, self.at, position, lost);
         }
     }
 
@@ -59,11 +83,11 @@ impl<'a> Draft<'a> {
     pub(super) fn note(&mut self, node: NodeId, note: Note, position: u64) {
         if let Some(log) = &mut self.log {
             log.noted(node, &note, position);
-            if matches!(self.event.what, What::Act { .. }) {
+            if matches!(self.what, What::Act { .. }) {
                 log.reported(position, node);
             }
         }
-        self.event.notes.push(note);
+        self.notes.push(note);
     }
 
     pub(super) fn end(
@@ -71,14 +95,28 @@ impl<'a> Draft<'a> {
         request: RequestId,
         outcome: OpOutcome,
         returned: Option<Siblings>,
-        replies: Vec<NodeId>,
+        replies: &[NodeId],
         failure: Option<Failure>,
         position: u64,
     ) {
         if let Some(log) = &mut self.log {
-            let end = OpEnd { at: self.event.at, position, outcome, returned, replies, failure };
+            let end = OpEnd { at: self.at, position, outcome, returned, replies: replies.into(), failure };
             log.ended(request, end);
         }
+    }
+}
+
+impl Hash for Draft<'_> {
+    /// Hashes the event. For a workload's request, the whole operation takes the place of its node.
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        let Self { at, what, notes, sent, answers, .. } = self;
+        at.hash(state);
+        if let (What::Asked(_, request), Some(operation)) = (what, &self.asked) {
+            (discriminant(what), operation, request).hash(state);
+        } else {
+            what.hash(state);
+        }
+        (notes, sent.as_slice(), answers).hash(state);
     }
 }
 
@@ -92,12 +130,12 @@ impl World {
 
     /// Ends the event: counts it, adds it to the digest, records it, and schedules the steps that waited for it.
     pub(super) fn finish(&mut self, draft: Draft<'_>) {
-        if !self.detail.numbers_event(&draft.event) {
+        if draft.is_idle() && !self.detail.numbers_idle_timers() {
             return;
         }
         self.position += 1;
         if self.detail == Detail::Full {
-            draft.event.hash(&mut self.digest);
+            draft.hash(&mut self.digest);
         }
         for ended in &draft.ended {
             for &(index, plus) in self.followers.get(&ended.id).into_iter().flatten() {
@@ -107,8 +145,8 @@ impl World {
             }
         }
         self.schedule_untimed();
-        if let Some(log) = draft.log {
-            log.happened(draft.event);
+        if let Draft { at, what, notes, sent, answers, log: Some(log), .. } = draft {
+            log.happened(Event { at, what, notes: notes.into(), sent, answers: answers.into() });
         }
     }
 }

@@ -51,7 +51,7 @@ impl World {
             Waiting::Asked(request) => (What::Took(id, request.id), Input::Asked(request)),
         };
         let mut draft = Draft::new(self.now, what, log);
-        if let What::Delivered(message) = draft.event.what {
+        if let What::Delivered(message) = draft.what {
             draft.arrived(message, self.position + 1, None);
         }
         self.handle(id, input, &mut draft);

@@ -46,7 +46,7 @@ impl World {
             }
             self.handle(operation.via, Input::Asked(request), draft);
         } else if let Some(waiting) = self.clients.stop(id) {
-            draft.end(id, OpOutcome::Failed, None, Vec::new(), Some(Failure::NodeDown), self.position + 1);
+            draft.end(id, OpOutcome::Failed, None, &[], Some(Failure::NodeDown), self.position + 1);
             self.ended(waiting.operation, draft);
         }
     }
@@ -84,8 +84,9 @@ impl World {
         let targets = self.targets.take().unwrap_or_else(|| Arc::new(self.find_targets()));
         let operation = Arc::new(self.loads[load as usize].draw(&targets));
         self.targets = Some(targets);
-        let what = What::Asked(Arc::clone(&operation), RequestId(self.requests));
+        let what = What::Asked(operation.via, RequestId(self.requests));
         let mut draft = Draft::new(self.now, what, log);
+        draft.asked = Some(Arc::clone(&operation));
         self.invoke(&operation, Origin::Workload, &mut draft);
         self.finish(draft);
         self.plan_next(load);
@@ -124,7 +125,7 @@ impl World {
         let outcome = if waiting.operation.kind.is_write() { OpOutcome::Unknown } else { OpOutcome::Failed };
         let failure = Failure::Unanswered(waiting.patience);
         self.request_ended(request, &waiting.operation, outcome);
-        draft.end(request, outcome, None, Vec::new(), Some(failure), self.position + 1);
+        draft.end(request, outcome, None, &[], Some(failure), self.position + 1);
         self.ended(waiting.operation, draft);
     }
 
@@ -135,10 +136,10 @@ impl World {
             self.clients.learn(&waiting, returned, &self.causality);
         }
         self.request_ended(request, &waiting.operation, outcome);
-        draft.end(request, outcome, returned, answer.replies.clone(), failure, self.position + 1);
+        draft.end(request, outcome, returned, &answer.replies, failure, self.position + 1);
         self.ended(waiting.operation, draft);
         if self.detail != Detail::Nothing {
-            draft.event.answers.push((request, answer));
+            draft.answers.push((request, answer));
         }
     }
 }

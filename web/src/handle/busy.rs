@@ -1,7 +1,6 @@
 //! Which intents take longer than a frame, and what the page says meanwhile.
 
 use ringside_player::{Action, Intent, Restart, Seek, Session};
-use ringside_scene::Experiment;
 use ringside_sim::Setup;
 
 pub(super) const LAYING_OUT: &str = "Busy: laying out a large ring …";
@@ -50,10 +49,8 @@ fn before(session: &Session, action: &Action) -> Option<&'static str> {
             (session.returns_slowly() || !session.recording().finished()).then_some(COMPARING)
         }
         Action::Set(_) if session.compares_settings() => session.returns_slowly().then_some(COMPARING),
-        Action::Experiment(Experiment::AddNode, ..) if session.runs_traffic() => {
-            session.returns_slowly().then_some(REPLAYING)
-        }
-        Action::Ring(_) | Action::Join(..) => {
+        Action::Join(..) if is_big(setup) => Some(LAYING_OUT),
+        Action::Ring(_) => {
             repeats_slowly(session).then_some("Busy: restarting the run and replaying it up to here …")
         }
         Action::Restart(Restart::Nodes(to) | Restart::Tokens(to)) => {

@@ -82,7 +82,7 @@ fn responders(view: &View<'_>, op: &Op, progress: &Progress) -> String {
     };
     // A pending owner's answer can count, but `progress` does not list that node. So a finished request uses its recorded
     // replies.
-    let counted = op.end_by(view.position).map_or_else(|| progress.counted(), |end| end.replies.clone());
+    let counted = op.end_by(view.position).map_or_else(|| progress.counted(), |end| end.replies.to_vec());
     text::list(counted.into_iter().map(name).collect())
 }
 

@@ -120,7 +120,7 @@ impl Topic {
 
     fn messages(self, trace: &Trace) -> Vec<MessageId> {
         match self {
-            Self::Request(request) => trace.op(request).map(|op| op.sent.clone()).unwrap_or_default(),
+            Self::Request(request) => trace.op(request).map(|op| op.sent.to_vec()).unwrap_or_default(),
             Self::Exchange(root) => Exchange::of(trace, root, u64::MAX).messages,
             Self::Rebalance(begun) => {
                 let first = trace.messages().partition_point(|message| message.sent_at < begun);

@@ -140,7 +140,7 @@ impl Watch {
         let Some((coordinator, _)) = write.coordinator.filter(|_| self.cuts.has_any_at(end.position)) else {
             return;
         };
-        let mut acks = end.replies.clone();
+        let mut acks = end.replies.to_vec();
         sort(&mut acks);
         let writers = self.writers.entry(write.key.clone()).or_default();
         let is_apart = |other: &&Writer| other.acks.iter().all(|node| acks.binary_search(node).is_err());

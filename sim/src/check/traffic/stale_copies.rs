@@ -88,10 +88,8 @@ impl Derivation for CopySamples {
 struct SampleCursor(Cursor);
 
 impl Derivation for SampleCursor {
-    fn rewind(&mut self, _: &Recording, position: u64) {
-        if self.0.position() > position {
-            *self = Self::default();
-        }
+    fn rewind(&mut self, branch: &Recording, position: u64) {
+        self.0.rewind(branch, position);
     }
 }
 

@@ -32,7 +32,7 @@ pub struct MessageRecord {
     /// Its transit since it was sent or released from a hold. `None` while it is held.
     pub travel: Option<Travel>,
     /// Earlier transits that a manual action on this message cut short, each with the position at which it ended.
-    pub earlier: Vec<(Travel, u64)>,
+    pub earlier: Box<[(Travel, u64)]>,
     /// What became of it; `None` while it is in flight.
     pub fate: Option<Fate>,
 }

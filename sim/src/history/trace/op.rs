@@ -5,6 +5,7 @@ use crate::history::causality::{WriteId, Writes};
 use crate::model::references::{Hinted, MessageId, OpOutcome};
 use crate::model::setup::Setup;
 use ringside_core::{Context, Dot, Key, Level, NodeId, RequestId, Siblings, Time, Value};
+use smallvec::SmallVec;
 use std::sync::Arc;
 
 /// An operation of a client.
@@ -44,9 +45,9 @@ pub struct Op {
     /// a fallback.
     pub own: Option<Siblings>,
     /// The messages that were sent on behalf of it, in order.
-    pub sent: Vec<MessageId>,
+    pub sent: SmallVec<MessageId, 6>,
     /// The hints that were stored for it, each with the position at which it was stored.
-    pub hinted: Vec<(Hinted, u64)>,
+    pub hinted: Box<[(Hinted, u64)]>,
     /// How it ended; `None` while it is pending.
     pub end: Option<OpEnd>,
 }
@@ -87,7 +88,7 @@ pub struct OpEnd {
     /// The versions it returned: those a get read, or those a put or delete resulted in.
     pub returned: Option<Siblings>,
     /// The nodes whose answers counted, in the order they came.
-    pub replies: Vec<NodeId>,
+    pub replies: SmallVec<NodeId, 4>,
     /// The cause, if the outcome is not `ok`.
     pub failure: Option<Failure>,
 }

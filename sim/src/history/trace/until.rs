@@ -39,7 +39,7 @@ impl MessageRecord {
         let ended = self.earlier.partition_point(|(_, until)| *until <= position);
         let travel = self.earlier.get(ended).map(|(travel, _)| *travel).or(self.travel);
         self.travel = travel.filter(|travel| travel.from_at <= position);
-        self.earlier.truncate(ended);
+        self.earlier = self.earlier[..ended].into();
         self.fate = None;
     }
 }
@@ -60,7 +60,7 @@ impl Op {
     fn rewind(&mut self, position: u64, sent: usize) {
         self.end.take_if(|end| end.position > position);
         self.sent.truncate(self.sent.partition_point(|id| (id.0 as usize) < sent));
-        self.hinted.retain(|(_, at)| *at <= position);
+        self.hinted = self.hinted.iter().copied().filter(|(_, at)| *at <= position).collect();
         // `own` is recorded together with `coordinator`, and `write` together with `dot`.
         if self.coordinator.take_if(|(_, at)| *at > position).is_some() {
             self.own = None;

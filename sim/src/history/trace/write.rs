@@ -9,6 +9,7 @@ use crate::model::act::Operation;
 use crate::model::references::{Hinted, MessageId};
 use ringside_core::node::outbox::Ask;
 use ringside_core::{Dot, Envelope, Key, NodeId, Note, RequestId, Siblings, Time};
+use smallvec::SmallVec;
 use std::sync::Arc;
 
 /// Writing to a trace, which only the world does.
@@ -25,7 +26,7 @@ impl Trace {
             sent_at: position,
             copy_of,
             travel: None,
-            earlier: Vec::new(),
+            earlier: Box::default(),
             fate: None,
         });
     }
@@ -44,7 +45,8 @@ impl Trace {
     /// Records that the transit of a message ended before its arrival.
     pub(crate) fn halted(&mut self, id: MessageId, position: u64) {
         let record = self.message_mut(id);
-        record.earlier.extend(record.travel.take().map(|travel| (travel, position)));
+        let ended = record.travel.take().map(|travel| (travel, position));
+        record.earlier = record.earlier.iter().copied().chain(ended).collect();
     }
 
     pub(crate) fn arrived(&mut self, id: MessageId, at: Time, position: u64, lost: Option<Loss>) {
@@ -87,9 +89,8 @@ impl Trace {
             dot: None,
             write: None,
             own: None,
-            // Most operations send five to eight messages.
-            sent: Vec::with_capacity(8),
-            hinted: Vec::new(),
+            sent: SmallVec::new(),
+            hinted: Box::default(),
             end: None,
         });
     }
@@ -100,7 +101,7 @@ impl Trace {
         self.preloaded += 1;
         let op = self.ops.last_mut().expect("it has been invoked");
         let end = op.end.as_mut().expect("its coordinator's own copy is enough");
-        (end.position, end.replies, op.start_at, op.level) = (0, replicas, 0, None);
+        (end.position, end.replies, op.start_at, op.level) = (0, replicas.into(), 0, None);
         op.coordinator = op.coordinator.map(|(node, _)| (node, 0));
         op.dot = op.dot.map(|(dot, _)| (dot, 0));
     }
@@ -133,7 +134,13 @@ impl Trace {
             }
             Note::HintStored { request, owner, key, superseded } => {
                 if let Some(request) = request {
-                    self.op_mut(*request).hinted.push((Hinted { holder: node, owner: *owner }, position));
+                    let op = self.op_mut(*request);
+                    op.hinted = op
+                        .hinted
+                        .iter()
+                        .copied()
+                        .chain([(Hinted { holder: node, owner: *owner }, position)])
+                        .collect();
                 }
                 let fact = HintFact::Stored { superseding: *superseded };
                 self.hint(position, node, *owner, key, fact);

@@ -71,7 +71,10 @@ fn a_coordinator_and_one_replica_are_never_three_acks_and_a_shared_slot_is_notic
     assert_eq!((outcome(&run), checked(&run)), (OpOutcome::Unknown, None));
     let mut trace = run.trace().clone();
     let is_kept = |note: &Note| !matches!(note, Note::StandsIn { owner, .. } if *owner != NodeId(0));
-    trace.records().events.change_where(|_| true, |event| event.notes.retain(is_kept));
+    trace
+        .records()
+        .events
+        .change_where(|_| true, |event| event.notes = event.notes.iter().cloned().filter(is_kept).collect());
     let why = needless_failure(run.setup(), &trace).unwrap();
     assert!(why.contains("D and A had both stored it"), "{why}");
 }
@@ -117,7 +120,8 @@ fn a_declined_request_goes_to_the_new_owner_and_one_that_does_not_is_noticed() {
             .retain(|id| run.trace().message(*id).envelope.to != NodeId(1));
         for index in began..run.len() {
             let event = trace.records().events.get_mut(index).unwrap();
-            event.notes.retain(|note| !matches!(note, Note::Coordinates { .. }));
+            let kept = event.notes.iter().filter(|note| !matches!(note, Note::Coordinates { .. }));
+            event.notes = kept.cloned().collect();
         }
         let why = needless_failure(run.setup(), &trace).unwrap();
         assert!(why.contains("D knew the new ring after A had declined"), "{why}");
