@@ -83,7 +83,7 @@ fn memory(file: &str, name: &str) -> Option<f64> {
 pub(crate) fn measure(table: &mut Table) {
     // Memory comes first: reusing what an earlier run has freed would not show as growth.
     match bytes_per_event() {
-        Some(bytes) => table.add_in("bytes", "memory of an event, in a run of 1 M", bytes, None),
+        Some(bytes) => table.add_in("bytes", "memory of an event, in a run of 1 M", bytes, Some(647.0)),
         None => eprintln!("  memory is measured on Linux only"),
     }
     let mut lengths = vec![1_000, 10_000, 100_000, 1_000_000];

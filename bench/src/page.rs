@@ -312,7 +312,7 @@ fn keystrokes_before(table: &mut Table, name: &str, more: &str) {
 }
 
 /// Calls `measured`. If `RINGSIDE_PROFILE` names a file, writes a CPU profile of it there.
-fn profiled<T>(page: &Browser, measured: impl FnOnce() -> T) -> T {
+pub(crate) fn profiled<T>(page: &Browser, measured: impl FnOnce() -> T) -> T {
     let Some(file) = std::env::var_os("RINGSIDE_PROFILE") else { return measured() };
     page.cdp("Profiler.enable", &json!({}));
     page.cdp("Profiler.start", &json!({}));

@@ -1,6 +1,7 @@
 //! The playground under *Run traffic*: its frames, and how long an action takes to show.
 
-use crate::page::{add, frames_taken, hooked, numbers, summary};
+use crate::page::{add, frames_taken, hooked, numbers, profiled, summary};
+use crate::runs;
 use crate::table::{Table, log, worst};
 use ringside_tests::browser::{Browser, Site, dist};
 use serde_json::json;
@@ -9,6 +10,11 @@ use serde_json::json;
 const FRAMES: u64 = 300;
 /// The events of about 20 seconds of traffic.
 const LATE: u64 = 21_000;
+/// The events of about 50 seconds at 500 requests a second.
+const HEAVY: u64 = 167_000;
+/// The clock's position, as an expression of JavaScript.
+const POSITION: &str =
+    "Number(document.querySelector('[aria-label=Timeline]')?.ariaValueText.match(/event (\\d+)/)?.[1])";
 
 /// Presses the button whose name begins so. The time runs to the end of the frame that shows the result, so it includes *Busy*.
 const PRESS: &str = "const [name, done] = arguments;
@@ -38,8 +44,7 @@ fn in_menu(page: &Browser, verb: &str, node: &str) -> f64 {
 }
 
 fn play_to(page: &Browser, event: u64) {
-    let position = "return Number(document.querySelector('[aria-label=Timeline]').ariaValueText.match(/event (\\d+)/)[1])";
-    while page.execute(position, &[]).as_u64().is_some_and(|now| now < event) {
+    while page.execute(&format!("return {POSITION}"), &[]).as_u64().is_some_and(|now| now < event) {
         frames_taken(page, 30);
     }
 }
@@ -62,26 +67,36 @@ fn frames(table: &mut Table, budgets: [f64; 2]) {
     page.assert_no_errors();
 }
 
-/// The slowest fault or repair, and the slower change of the members.
-fn slowest_actions(site: &Site, traffic: Option<u64>) -> [f64; 2] {
-    let page = hooked(site, "");
-    if let Some(events) = traffic {
-        press(&page, "Run traffic");
-        play_to(&page, events);
-    }
-    let faults = [in_menu(&page, "Repair", "E"), in_menu(&page, "Crash", "C"), press(&page, "Restart C")];
-    let members = [press(&page, "Add a node"), in_menu(&page, "Remove", "B")];
+/// The times to open a close-up, of the slowest fault or repair, and of the slower change of the members.
+fn slowest_actions(page: &Browser) -> [f64; 3] {
+    let times = profiled(page, || {
+        let close_up = press(page, "Step through");
+        press(page, "Back to traffic");
+        let faults = [in_menu(page, "Repair", "E"), in_menu(page, "Crash", "C"), press(page, "Restart C")];
+        let members = [press(page, "Add a node"), in_menu(page, "Remove", "B")];
+        [close_up, worst(faults), worst(members)]
+    });
     page.assert_no_errors();
-    [worst(faults), worst(members)]
+    times
 }
 
-/// An action copies the run so far, so it is timed early and late. The budgets come from the same actions without traffic.
+/// An action should cost the same at any time, so it is timed early and late.
 fn actions(table: &mut Table) {
     let site = Site::start(&dist(), &[]);
-    let [fault, change] = slowest_actions(&site, None);
-    for (when, events) in [("3 s", LATE / 7), ("20 s", LATE)] {
-        let took = slowest_actions(&site, Some(events));
-        table.add(format!("crash, restart or repair after {when} of traffic"), took[0], Some(fault.round()));
-        table.add(format!("*Add a node* or *Remove* after {when}"), took[1], Some(2.0 * change.round()));
+    for (when, fragment, events) in [
+        ("3 s of traffic", None, LATE / 7),
+        ("20 s", None, LATE),
+        ("50 s at 500 requests/s", Some(runs::heavy_traffic(HEAVY)), HEAVY + 1_000),
+    ] {
+        let page = hooked(&site, fragment.as_deref().unwrap_or_default());
+        if fragment.is_some() {
+            page.wait_until("it is there", &format!("{POSITION} >= {HEAVY}"));
+        }
+        press(&page, if fragment.is_some() { "Play" } else { "Run traffic" });
+        play_to(&page, events);
+        let [close_up, fault, change] = slowest_actions(&page);
+        table.add(format!("crash, restart or repair after {when}"), fault, Some(100.0));
+        table.add("*Add a node* or *Remove* then", change, Some(200.0));
+        table.add("*Step through* then", close_up, Some(100.0));
     }
 }

@@ -19,7 +19,7 @@ fn time_to_count(versions: &str, seconds: u32) -> f64 {
     run.run_to_end();
     let end = run.snapshot(run.len());
     let once = |_| {
-        // A clone has counted nothing yet.
+        // The run itself counts nothing, so each clone begins without a count.
         let run = run.clone();
         let began = ThreadTime::now();
         std::hint::black_box((run.traffic(run.len()), run.losses(&end)));

@@ -213,7 +213,7 @@ impl<'a> View<'a> {
         selected.filter(has_begun).or_else(|| self.latest_manual()).or_else(|| {
             let last = self.begun().last()?;
             let waiting = || self.begun().iter().rev().take(Self::RECENT).find(waits);
-            if !self.shows(last) { waiting().or(Some(last)) } else { Some(last) }
+            if self.shows(last) { Some(last) } else { waiting().or(Some(last)) }
         })
     }
 

@@ -6,6 +6,7 @@
 mod admit;
 mod background;
 mod branch;
+mod checkpoints;
 mod derived;
 mod ends;
 mod faults;
@@ -21,35 +22,28 @@ mod stops;
 mod twin;
 
 pub use crate::model::limits::{check_key, check_value};
+pub use checkpoints::Cursor;
 pub(crate) use derived::Derivation;
 pub use ends::Effect;
 pub use loads::LoadPeriod;
 pub(crate) use twin::Recasting;
 pub use twin::{Telling, Twin, TwinError};
 
+use self::checkpoints::{CHECKPOINT_EVERY, Checkpoint, step};
 use self::derived::Derived;
 use self::faults::FaultLog;
 use self::room::Room;
-use crate::history::snapshot::Snapshot;
 use crate::history::trace::Trace;
 use crate::model::act::{Act, Operation};
 use crate::model::labels::Labels;
 use crate::model::lesson::Lesson;
 use crate::model::scenario::{Scenario, ScenarioFile};
 use crate::model::setup::Setup;
-use crate::world::{SnapshotCache, Standstill, World};
+use crate::world::{Standstill, World};
 use ringside_core::{NodeId, Ring, Span, Time};
 use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock};
 
-/// The minimum number of events between two checkpoints. Beyond [`ROOM`], large checkpoints are taken less often, so that
-/// together they use no more memory than the trace.
-const CHECKPOINT_EVERY: u64 = 128;
-/// The maximum number of checkpoints. Beyond it, every other one is dropped and the interval doubles. So their cost in a long
-/// run is negligible, and a seek replays at most a 64th of the run.
-const MOST_CHECKPOINTS: usize = 128;
-/// The total size of all checkpoints, in copied values, up to which no checkpoint is skipped to save memory.
-const ROOM: u64 = 300_000;
 /// A run that does not become quiet ends this long after its last step or action.
 const LONGEST_WAIT: Span = Span::from_secs(3_600);
 
@@ -62,38 +56,6 @@ pub struct Placed {
     pub at: Time,
     /// The action.
     pub act: Act,
-}
-
-/// A world that follows a viewer's position, so that seeking forward replays only the events in between. It belongs to one
-/// recording, which may grow meanwhile.
-#[derive(Clone, Debug, Default)]
-pub struct Cursor {
-    at: Option<World>,
-    /// The last snapshot of each node.
-    last: SnapshotCache,
-}
-
-impl Cursor {
-    /// A cursor whose snapshots have no Merkle trees, and are quicker to take.
-    pub(crate) const fn without_trees() -> Self {
-        Self { at: None, last: SnapshotCache::without_trees() }
-    }
-}
-
-impl Derivation for Cursor {
-    fn rewind(&mut self, _: &Recording, position: u64) {
-        self.at.take_if(|world| world.position() > position);
-    }
-}
-
-/// A saved world from which a replay can start.
-#[derive(Clone, Debug)]
-struct Checkpoint {
-    world: Arc<World>,
-    /// The approximate number of values that it holds.
-    size: u64,
-    /// The run's memory estimate at that point.
-    room: Room,
 }
 
 /// A run that can be played in both directions.
@@ -373,23 +335,6 @@ impl Recording {
         true
     }
 
-    /// Takes a checkpoint here, unless it would use too much memory.
-    fn keep(&mut self) {
-        let last = self.checkpoints.last().expect("the beginning is kept");
-        let since = self.head.position() - last.world.position();
-        let size = self.head.size_after(since);
-        let kept: u64 = self.checkpoints.iter().map(|checkpoint| checkpoint.size).sum();
-        if since < size && kept + size > ROOM {
-            return;
-        }
-        let world = Arc::new(self.head.clone());
-        self.checkpoints.push(Checkpoint { world, size, room: self.room });
-        if self.checkpoints.len() > self.room.most_checkpoints() {
-            self.every *= 2;
-            self.checkpoints.retain(|checkpoint| checkpoint.world.position().is_multiple_of(self.every));
-        }
-    }
-
     /// The latest end of the run: no event happens after it. Manual actions extend a run beyond the scenario's own end.
     pub(crate) fn end_at(&self) -> Time {
         let last_act = self.acts.last().map_or(Time::ZERO, |placed| placed.at);
@@ -397,63 +342,6 @@ impl Recording {
             Some(until) if self.acts.is_empty() => Time::ZERO + until,
             Some(_) | None => self.head.last_step().max(last_act) + LONGEST_WAIT,
         }
-    }
-
-    /// The world at a position; the latest one if the position lies beyond.
-    pub(crate) fn world(&self, position: u64) -> World {
-        let mut at = None;
-        self.go(&mut at, position);
-        at.expect("it has gone there")
-    }
-
-    /// Moves a world to a position, replaying from its current position or from a checkpoint, whichever is nearer.
-    fn go<'a>(&self, at: &'a mut Option<World>, position: u64) -> &'a World {
-        let position = position.min(self.len());
-        let nearest = &*self.checkpoints[self.checkpoints_until(position) - 1].world;
-        let near = at.take().filter(|world| (nearest.position()..=position).contains(&world.position()));
-        let world = at.insert(near.unwrap_or_else(|| nearest.clone()));
-        world.add_machines_of(&self.head);
-        while world.position() < position {
-            let moved = step(world, &self.acts[..self.done], self.end_at(), None);
-            assert!(moved, "a replay goes as far as the run went");
-        }
-        world
-    }
-
-    /// The number of checkpoints up to a position, including the one at the start of the run.
-    fn checkpoints_until(&self, position: u64) -> usize {
-        self.checkpoints.partition_point(|checkpoint| checkpoint.world.position() <= position)
-    }
-
-    /// How many events a manual action at this position replays: those since the checkpoint from which the branch starts.
-    #[must_use]
-    pub fn run_again(&self, position: u64) -> u64 {
-        position - self.checkpoints[self.checkpoints_until(position) - 1].world.position()
-    }
-
-    /// A snapshot of the world at a position. It replays from the last snapshot, if no checkpoint is nearer.
-    #[must_use]
-    pub fn snapshot(&self, position: u64) -> Snapshot {
-        self.derived(|cursor: &mut Cursor| self.snapshot_from(cursor, position))
-    }
-
-    /// As [`Recording::snapshot`], but faster for a caller that visits many positions, mostly in ascending order.
-    #[must_use]
-    pub fn snapshot_from(&self, cursor: &mut Cursor, position: u64) -> Snapshot {
-        let world = if position >= self.len() { &self.head } else { self.go(&mut cursor.at, position) };
-        let mut snapshot = world.snapshot_after(&mut cursor.last);
-        // A run without an "until" is over at its last event, even if it never became quiet. Otherwise no checker would examine
-        // its final state.
-        let last =
-            self.has_reached_its_end() && self.scenario().until.is_none() && snapshot.position == self.len();
-        snapshot.over |= last;
-        snapshot
-    }
-
-    /// The digest of the events up to a position.
-    #[must_use]
-    pub fn digest_at(&self, position: u64) -> u64 {
-        self.world(position).digest()
     }
 
     /// The number of events up to and including a time.
@@ -484,16 +372,6 @@ impl Recording {
         let acts = self.scenario().steps.iter().map(|step| &step.act).chain(manual.map(|placed| &placed.act));
         acts.filter_map(|act| if let Act::Operation(operation) = act { Some(operation) } else { None })
     }
-}
-
-/// Runs one event: the manual action at this position if there is one, otherwise the next scheduled event.
-fn step(world: &mut World, acts: &[Placed], end_at: Time, log: Option<&mut Trace>) -> bool {
-    let at_hand = acts.partition_point(|placed| placed.after < world.position());
-    if let Some(placed) = acts.get(at_hand).filter(|placed| placed.after == world.position()) {
-        world.act(placed.at, placed.act.clone(), log);
-        return true;
-    }
-    world.step_by(end_at, log)
 }
 
 #[cfg(test)]

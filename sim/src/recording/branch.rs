@@ -2,7 +2,7 @@
 
 use super::derived::Derived;
 use super::room::Room;
-use super::{Checkpoint, Placed, Recording};
+use super::{Placed, Recording};
 use crate::model::act::Act;
 use crate::world::World;
 use ringside_core::Time;
@@ -55,8 +55,10 @@ impl Recording {
     /// The run with other manual actions, simulated up to the position `same`. The actions before that are unchanged, so the new run
     /// continues from the last checkpoint up to there.
     pub(super) fn with_other_acts(&self, acts: Vec<Placed>, same: u64) -> Self {
-        let mut recording =
-            self.resume_from_checkpoint(&acts, same).unwrap_or_else(|| Self::open(self.file.clone(), acts));
+        let resumed = self.resume_from_checkpoint(&acts, same);
+        // A run that begins again inherits nothing: the worlds among the derived values may lack the messages for a replay.
+        let inherits = resumed.is_some();
+        let mut recording = resumed.unwrap_or_else(|| Self::open(self.file.clone(), acts));
         recording.mark_picked(self.picked.iter().copied().filter(|index| self.acts[*index].after < same));
         recording.passed_over = self
             .passed_over
@@ -68,17 +70,10 @@ impl Recording {
         recording.repeated = self.repeated;
         recording.run_on(same.saturating_sub(recording.len()));
         recording.keep_fork();
-        recording.derived = self.derived.until(same.min(recording.len()));
-        recording
-    }
-
-    /// Takes a checkpoint where a branch begins, in place of that of an earlier fork. The next snapshots and actions are near it.
-    fn keep_fork(&mut self) {
-        self.checkpoints.retain(|checkpoint| checkpoint.world.position().is_multiple_of(self.every));
-        if !self.len().is_multiple_of(self.every) {
-            let size = self.head.size();
-            self.checkpoints.push(Checkpoint { world: Arc::new(self.head.clone()), size, room: self.room });
+        if inherits {
+            recording.derived = self.derived.until(same.min(recording.len()));
         }
+        recording
     }
 
     /// The run up to the last checkpoint that is not after `same`, with these actions. `None` where it has to restart from the

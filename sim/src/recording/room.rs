@@ -1,13 +1,14 @@
 //! The memory limit of a run. A valid workload can produce more events than fit in any machine's memory. Such a run ends when
 //! it reaches the limit, and up to there equals a run with a higher limit.
 
-use super::{MOST_CHECKPOINTS, Recording};
+use super::Recording;
+use super::checkpoints::MOST_CHECKPOINTS;
 use crate::history::trace::Trace;
 use crate::history::wire::encoded_bytes;
 use ringside_core::{Kind, Message};
 
 /// The memory of an event without its notes and messages, of a note, and of a message without its content, in bytes.
-/// These are measured values rather than sizes of types, so that a run ends at the same event on every machine.
+/// These are fixed upper bounds rather than sizes of types, so that a run ends at the same event on every machine.
 const EVENT: u64 = 480;
 const NOTE: u64 = 80;
 const MESSAGE: u64 = 350;

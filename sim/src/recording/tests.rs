@@ -265,7 +265,11 @@ fn checkpoints_of_a_crowded_world_are_few_and_lead_to_the_same_places() {
     let sizes: u64 = recording.checkpoints.iter().map(|checkpoint| checkpoint.world.size()).sum();
     let every = (recording.len() / CHECKPOINT_EVERY) as usize;
     assert!(recording.checkpoints.len() * 2 < every, "of {every} checkpoints not even half is kept");
-    assert!(sizes <= recording.len() + ROOM, "{sizes} things in checkpoints of {} events", recording.len());
+    assert!(
+        sizes <= recording.len() + super::checkpoints::ROOM,
+        "{sizes} things in checkpoints of {} events",
+        recording.len()
+    );
     let (mut digest, mut again) = (Vec::new(), World::new(recording.file()));
     while again.position() < recording.len() {
         if again.position().is_multiple_of(2_500) {

@@ -36,7 +36,7 @@ fn acted(run: &Recording, position: u64, dice: &mut Rng) -> Option<Recording> {
     };
     let lasts = Span::from_millis(700);
     let reads = Ratio { numerator: 1, denominator: 2 };
-    let act = match dice.below(14) {
+    let act = match dice.below(15) {
         0 => Act::Crash(node),
         1 => Act::Restart(node),
         2 => Act::Wipe(node),
@@ -47,6 +47,7 @@ fn acted(run: &Recording, position: u64, dice: &mut Rng) -> Option<Recording> {
         8 => Act::Workload(Workload { clients: 2, rate: 80, keys: 3, zipf: None, reads, lasts }),
         9 => Act::Leave(node),
         10 => return run.undo(),
+        11 => Act::Replay { matcher: Matcher { kind: Some(Kind::Write), ..Matcher::default() }, count: 2 },
         _ => {
             let name = format!("N{nodes}");
             let file = run.file().edited(|Scenario { setup, .. }| {
