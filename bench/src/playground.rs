@@ -16,11 +16,11 @@ const HEAVY: u64 = 167_000;
 const POSITION: &str =
     "Number(document.querySelector('[aria-label=Timeline]')?.ariaValueText.match(/event (\\d+)/)?.[1])";
 
-/// Presses the button whose name begins so. The time runs to the end of the frame that shows the result, so it includes *Busy*.
+/// Presses the button with this name, or else one whose name begins so. The time runs to the end of the frame that shows the result, so it includes *Busy*.
 const PRESS: &str = "const [name, done] = arguments;
     const turn = () => new Promise((go) => { const both = new MessageChannel(); both.port1.onmessage = go; both.port2.postMessage(0); });
-    const button = [...document.querySelectorAll('#app button, #app [role=button]')]
-        .find((it) => (it.ariaLabel ?? it.textContent).startsWith(name));
+    const buttons = [...document.querySelectorAll('#app button, #app [role=button]')], named = (it) => it.ariaLabel ?? it.textContent;
+    const button = buttons.find((it) => named(it) === name) ?? buttons.find((it) => named(it).startsWith(name));
     (async () => {
         await new Promise((go) => requestAnimationFrame(go));
         await turn();

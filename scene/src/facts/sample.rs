@@ -44,8 +44,9 @@ fn worst<'a>(view: &View<'a>, ops: impl DoubleEndedIterator<Item = &'a Op> + Clo
     let has_steady_settings =
         |op: &&Op| !changes.iter().any(|change| op.start_at < *change && op.end_by(*change).is_none());
     let latest = |is_harmed: &dyn Fn(&Op) -> bool| {
-        let mut harmed = ended.clone().filter(|op| is_harmed(op));
-        harmed.clone().rfind(has_steady_settings).or_else(|| harmed.next_back())
+        let mut harmed = ended.clone().rev().filter(|op| is_harmed(op)).peekable();
+        let last = *harmed.peek()?;
+        harmed.find(has_steady_settings).or(Some(last))
     };
     latest(&|op| !succeeded(op, view.position))
         .or_else(|| latest(&|op| view.recording.is_stale(op)))

@@ -48,9 +48,10 @@ impl Recording {
     pub fn has_late_retry(&self, get: &Op) -> bool {
         let Some(end) = get.end.as_ref().filter(|end| end.outcome == OpOutcome::Ok) else { return false };
         let retries = Retries { trace: self.trace(), op: get, position: end.position };
-        retries.asked().any(|node| end.replies.contains(&node))
+        !get.kind.is_write()
             && self.scenario().lesson.is_none()
             && Store::of(self.setup()) == Some(Store::Cassandra)
+            && retries.asked().any(|node| end.replies.contains(&node))
             && self.trace().level(self.setup(), get) != Level::EachQuorum
     }
 }

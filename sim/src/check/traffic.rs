@@ -100,7 +100,7 @@ impl Recording {
     /// enough for every get of a workload.
     #[must_use]
     pub fn is_stale(&self, get: &Op) -> bool {
-        get.end.as_ref().is_some_and(|end| {
+        get.end.as_ref().filter(|_| !get.kind.is_write()).is_some_and(|end| {
             Ledger::of(self, end.position, |ledger| {
                 let ended = ledger.between(end.position.saturating_sub(1), end.position);
                 ended.iter().any(|it| it.request == get.request && it.is_stale)

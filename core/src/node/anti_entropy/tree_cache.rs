@@ -34,8 +34,8 @@ pub(super) struct TreeCache {
     ring: Arc<Ring>,
     n: u32,
     health: Health,
-    /// The nodes that share keys with this one, computed on first use.
-    peers: OnceBox<Arc<[NodeId]>>,
+    /// The nodes that share keys with this one, computed on first use. Clones share the result, so a replay does not compute it again.
+    peers: Arc<OnceBox<Vec<NodeId>>>,
     /// The trees before the changes.
     before: Trees,
     /// The keys that changed since, each with its current versions.
@@ -100,12 +100,12 @@ impl TreeCache {
         trees.by_peer = crate::order::inserted(parts.into_iter().map(tree));
         let Ownership { me, ring, n } = place;
         let (ring, health, changed) = (Arc::clone(ring), Health::SOUND, Few::default());
-        Self { me, ring, n, health, peers: OnceBox::new(), before: trees, changed, after: OnceBox::new() }
+        Self { me, ring, n, health, peers: Arc::default(), before: trees, changed, after: OnceBox::new() }
     }
 
     /// The nodes that share keys with this one, in order.
     pub(super) fn peers(&self) -> &[NodeId] {
-        self.peers.get_or_init(|| Box::new(self.ring.peers(self.me, self.n).into()))
+        self.peers.get_or_init(|| Box::new(self.ring.peers(self.me, self.n)))
     }
 
     /// Queues changes to these keys, or rebuilds the trees if ownership has changed.
