@@ -98,8 +98,7 @@ impl Lab {
         if self.requests()[2]["outcome"] == "ok" {
             self.visit.page.status().wait_text("answers, but with an old value");
         }
-        let mut written: Vec<Value> =
-            self.requests().range(..2).iter().map(|put| put["value"].clone()).collect();
+        let mut written: Vec<Value> = self.requests()[..2].iter().map(|put| put["value"].clone()).collect();
         written.sort_by_key(Value::to_string);
         for value in &written {
             self.visit.picture("Ring").wait_text(&format!("holds {}", word(value)));

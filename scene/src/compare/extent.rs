@@ -119,9 +119,8 @@ impl Extent {
         );
         let until = sets.first().filter(|_| !steps.is_empty()).map_or(run.len(), |set| set.after);
         let is_manual = |position: u64| sets.iter().any(|set| set.after + 1 == position);
-        let acts = run.trace().acts().map(|(position, _)| position);
-        let last =
-            acts.filter(|position| (begins..=until).contains(position) && !is_manual(*position)).last();
+        let mut acts = run.trace().acts().map(|(position, _)| position);
+        let last = acts.rfind(|position| (begins..=until).contains(position) && !is_manual(*position));
         let last = last.ok_or("nothing has happened yet; put and get something, or run an experiment")?;
         let ops = run.trace().requests().iter().filter(|op| (begins..=last).contains(&op.start_at));
         let played_out = |op: &Op| {

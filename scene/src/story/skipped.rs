@@ -72,7 +72,6 @@ fn has_dropped_hint(view: &View<'_>, since: u64, node: NodeId) -> bool {
 }
 
 /// The last membership change up to the view's position, if it has finished since the `earlier` snapshot.
-#[expect(clippy::wildcard_enum_match_arm, reason = "the playground has no other membership changes")]
 fn change(view: &View<'_>, earlier: &Snapshot) -> Option<Finished> {
     let acts = view.trace().acts().take_while(|(position, _)| *position <= view.position);
     let changes = acts.filter_map(|(position, event)| match event.act() {

@@ -316,11 +316,7 @@ fn in_sequence(history: &History<'_>) -> bool {
 /// All actions up to `evidence.position`, each with its position.
 fn actions(evidence: Evidence<'_>) -> impl Iterator<Item = (u64, &Act)> {
     let events = evidence.trace.acts().take_while(move |(position, _)| *position <= evidence.position);
-    events.filter_map(
-        |(position, event)| {
-            if let Some(act) = event.act() { Some((position, act)) } else { None }
-        },
-    )
+    events.filter_map(|(position, event)| event.act().map(|act| (position, act)))
 }
 
 #[cfg(test)]

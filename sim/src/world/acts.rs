@@ -27,11 +27,9 @@ impl World {
         if request.is_none() {
             self.targets = None;
         }
+        let origin = if step.is_some() { Origin::Scripted } else { Origin::Manual };
         match act {
-            Act::Operation(operation) => {
-                let origin = if step.is_some() { Origin::Scripted } else { Origin::Manual };
-                self.invoke(&Arc::new(operation), origin, &mut draft);
-            }
+            Act::Operation(operation) => self.invoke(&Arc::new(operation), origin, &mut draft),
             Act::Crash(node) => self.crash(node, &mut draft),
             Act::Restart(node) => {
                 let host = &self.hosts[node.index()];

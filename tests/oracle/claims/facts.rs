@@ -64,7 +64,7 @@ impl<'a> Facts<'a> {
 
     pub(super) fn acts(&self) -> impl Iterator<Item = (u64, &'a Act)> + use<'a> {
         let events = self.run.trace().acts();
-        events.filter_map(|(at, event)| if let Some(act) = event.act() { Some((at, act)) } else { None })
+        events.filter_map(|(at, event)| event.act().map(|act| (at, act)))
     }
 
     /// The writes whose versions these are.

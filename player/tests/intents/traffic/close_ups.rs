@@ -11,7 +11,7 @@ use ringside_player::{
     Action, Bookmark, Excerpt, Intent, Past, Quorum, Remark, Request, Seek, Session, Setting,
 };
 use ringside_scene::sift::{Filter, Sifted};
-use ringside_scene::{Selection, StageView, narrate, why};
+use ringside_scene::{Mark, Selection, Shape, Size, StageView, narrate, why};
 use ringside_sim::{Act, Judged, Op, OpOutcome, Workload};
 
 /// Follows the caption's link.
@@ -253,6 +253,11 @@ fn a_visitors_own_request_among_the_traffic_is_hidden_too() {
     steps(&mut session);
     assert_eq!(session.scene(&Selection::default(), |scene| scene.answers(5)).len(), 1);
     assert_eq!(session.spoken_request(), None);
+    let size = Size { width: 960.0, height: 540.0 };
+    let (marks, _) =
+        session.scene(&Selection::default(), |scene| StageView::SEQUENCE.draw(scene, size)).unwrap();
+    let is_lane = |mark: &Mark| matches!(&mark.shape, Shape::Text { text, .. } if &**text == "client");
+    assert!(!marks.iter().any(is_lane), "the visitor's client has no lane");
 }
 
 #[test]

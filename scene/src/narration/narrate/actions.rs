@@ -16,11 +16,7 @@ const CLOCK: &str = "Only last-write-wins looks at wall clocks; timeouts do not.
 pub(super) fn action(view: &View<'_>, act: &Act) -> Sentence {
     match act {
         Act::Operation(operation) => Sentence::new(
-            format!(
-                "{} asks {}.",
-                text::client_first(view.client(&operation.client)),
-                view.name(operation.via)
-            ),
+            format!("{} asks {}.", text::client_first(&operation.client), view.name(operation.via)),
             "",
         ),
         Act::Crash(node) => crash(view, *node),

@@ -265,10 +265,11 @@ fn in_order<'a>(clients: &[Party<'a>], nodes: impl Iterator<Item = Party<'a>>) -
 }
 
 /// The clients in the order of their first request. They are read from the scenario's steps, so no lane appears during playback.
+/// A close-up has only those of its own requests.
 fn clients<'a>(view: &View<'a>, used: &[Party<'a>]) -> Vec<Party<'a>> {
     let steps = view.recording.scenario().steps.iter().take(SEARCHED).map(|step| &step.act);
     let manual = view.recording.acts().iter().take(SEARCHED).map(|placed| &placed.act);
-    let named = steps.chain(manual).filter_map(|act| {
+    let named = steps.chain(manual).filter(|_| view.close_up().is_none()).filter_map(|act| {
         if let Act::Operation(operation) = act { Some(Party::Client(&operation.client)) } else { None }
     });
     let mut clients = Vec::new();

@@ -182,7 +182,7 @@ impl Knowledge {
             *position < end.position
                 && matches!(event.act(), Some(act) if loses_disk(setup, act) == Some(*node))
         };
-        let forgot = trace.acts().filter(forgets).last().map_or(0, |(position, _)| position);
+        let forgot = trace.acts().rfind(forgets).map_or(0, |(position, _)| position);
         let mut members: BTreeSet<NodeId> = setup.founding().collect();
         let (mut suspected, mut avoided) = (BTreeSet::new(), BTreeSet::new());
         let (mut since, mut epochs, mut has_changed_n) = (None, 0, false);

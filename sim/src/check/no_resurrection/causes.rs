@@ -56,12 +56,12 @@ pub(super) fn reason(evidence: Evidence<'_>, gain: &Gain<'_>, collected: u64) ->
             .or(Some(Reason::Grace { position: collected }));
     }
     let acts = trace.acts().filter(|(position, _)| (gain.op.start_at..=gain.position).contains(position));
-    let lost = acts.filter_map(|(position, event)| {
+    let mut lost = acts.filter_map(|(position, event)| {
         let act = event.act()?;
         let node = loses_disk(setup, act).filter(|node| [gain.node, from].contains(node))?;
         Some(Reason::Disk { write: gain.op.request, node, position })
     });
-    lost.last().or_else(|| relayed(evidence, gain, collected))
+    lost.next_back().or_else(|| relayed(evidence, gain, collected))
 }
 
 /// Finds one of `nodes` that had collected a tombstone of the put's key, and then got the put back from an old snapshot.

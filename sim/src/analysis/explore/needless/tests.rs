@@ -71,10 +71,10 @@ fn a_coordinator_and_one_replica_are_never_three_acks_and_a_shared_slot_is_notic
     assert_eq!((outcome(&run), checked(&run)), (OpOutcome::Unknown, None));
     let mut trace = run.trace().clone();
     let is_kept = |note: &Note| !matches!(note, Note::StandsIn { owner, .. } if *owner != NodeId(0));
-    trace
-        .records()
-        .events
-        .change_where(|_| true, |event| event.notes = event.notes.iter().cloned().filter(is_kept).collect());
+    trace.records().events.change_where(
+        |_| true,
+        |event| event.notes = event.notes.iter().filter(|note| is_kept(note)).cloned().collect(),
+    );
     let why = needless_failure(run.setup(), &trace).unwrap();
     assert!(why.contains("D and A had both stored it"), "{why}");
 }
