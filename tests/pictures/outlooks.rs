@@ -5,7 +5,7 @@ use ringside_core::node::anti_entropy::Comparison;
 use ringside_core::{Key, Level, Message, NodeId};
 use ringside_sim::{Op, OpOutcome, Verdict, Versus};
 
-use super::reading::Reading;
+use super::reading::{Reading, client_of};
 use super::statement::{Rule, Subject};
 
 pub(crate) const RULES: &[Rule] = &[
@@ -64,7 +64,8 @@ fn nodes(s: &Subject<'_>, list: &str) -> Option<Vec<NodeId>> {
 fn answered<'a>(s: &Subject<'a>, client: &str, outcome: OpOutcome) -> impl Iterator<Item = &'a Op> {
     let requests = s.reading.run.trace().requests().iter();
     requests.filter(move |op| {
-        op.client.eq_ignore_ascii_case(client) && op.end.as_ref().is_some_and(|end| end.outcome == outcome)
+        client_of(op).eq_ignore_ascii_case(client)
+            && op.end.as_ref().is_some_and(|end| end.outcome == outcome)
     })
 }
 

@@ -8,8 +8,8 @@ use ringside_sim::{Act, LinkChange, Ratio, Workload};
 
 /// Simulating more events than this takes noticeably long.
 const NOTICED: u64 = 2_000;
-/// Copying the records of more events than this takes noticeably long.
-const NOTICED_COPIES: u64 = 40_000;
+/// In a run of more events than this, the checkpoints are more than [`NOTICED`] events apart.
+const LONG_RUN: u64 = 140_000;
 
 fn join(name: &str, dead: Option<NodeId>) -> Action {
     Action::Join(name.to_owned(), dead)
@@ -36,19 +36,19 @@ fn it_is_known_before_an_act_whether_it_takes_long() {
     let mut session = sandbox();
     session.send_paused(Action::Act(Act::Workload(Workload {
         clients: 2,
-        rate: 100,
+        rate: 400,
         keys: 3,
         zipf: None,
         reads: Ratio { numerator: 1, denominator: 2 },
         lasts: Span::from_secs(80),
     })));
     assert!(!session.acts_slowly() && !session.returns_slowly());
-    while session.recording().len() <= NOTICED_COPIES && session.run_on(AT_ONCE) {}
+    while session.recording().len() <= 2 * NOTICED && session.run_on(AT_ONCE) {}
     session.send(Seek::Position(NOTICED + 1));
     assert!(session.returns_slowly());
     assert!(!session.acts_slowly(), "it goes on from a checkpoint near by");
-    session.send(Seek::Position(NOTICED_COPIES + 1));
-    assert!(session.acts_slowly());
+    while session.recording().len() <= LONG_RUN && session.run_on(AT_ONCE) {}
+    assert!(session.acts_slowly(), "the run has outgrown that checkpoint");
 }
 
 #[test]

@@ -48,8 +48,8 @@ fn branches_and_undo_from_a_checkpoint_are_what_runs_from_the_beginning_are() {
         let middle = whole.len() - 5;
         let time = whole.trace().time_of(middle);
         let mut branch = whole.branch(middle, time, Act::Crash(NodeId(1))).unwrap();
-        let (last, kept) =
-            (branch.checkpoints.last().unwrap(), &whole.checkpoints[branch.checkpoints.len() - 1]);
+        let index = whole.checkpoints_until(middle) - 1;
+        let (last, kept) = (&branch.checkpoints[index], &whole.checkpoints[index]);
         if last.world.position() > 0 && Arc::ptr_eq(&last.world, &kept.world) {
             went_on += 1;
         }
