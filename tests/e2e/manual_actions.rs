@@ -170,10 +170,9 @@ fn what_takes_long_is_said_to_be_busy_before_it_is_done() {
     page.get("form", "New node").get("button", "Join").click();
     page.button("Node F, joining").wait();
     assert!(!text(&page.execute("return said.join()", &[])).contains("Busy"), "a join replays nothing");
-    visit.pick("Rebalancing");
-    page.button("Hash again").click();
+    page.button("Compare").click();
     page.wait_until("it has been busy", "said.join().includes('Busy')");
     let said = text(&page.execute("return said.join()", &[]));
-    assert!(said.contains("Busy: restarting the run and replaying it up to here …true"), "{said}");
+    assert!(said.contains("Busy: running the steps under other settings …true"), "{said}");
     page.assert_no_errors();
 }
