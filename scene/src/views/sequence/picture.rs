@@ -257,6 +257,19 @@ impl<'d, 'a> Picture<'d, 'a> {
         was_lost(message) && (self.has_ended(message) || !self.view.selection.quiz)
     }
 
+    /// The highest cost of the lines that an arrow's main label may cover.
+    fn most_covered(&self, arrow: &Arrow<'_>) -> u32 {
+        match arrow.role {
+            Role::Message(message) if self.is_lost(message) => 0,
+            Role::Message(message)
+                if arrow.label.tone == Tone::Ack || message.envelope.message.kind() == Kind::Read =>
+            {
+                LANE
+            }
+            Role::Request | Role::Answer(_) | Role::Message(_) | Role::Local | Role::Counted => ANY_LINES,
+        }
+    }
+
     /// Places an arrow's main label: its value chips, or its words if it has no chips. Returns the label's box, or
     /// `None` if the label is left out.
     fn label(&self, index: usize, labels: &mut Labels<'_>) -> Option<Rect> {
@@ -272,15 +285,7 @@ impl<'d, 'a> Picture<'d, 'a> {
             return None;
         }
         let failure = self.flaws[index].filter(|flaw| flaw.is_failure());
-        let limit = match arrow.role {
-            Role::Message(message) if self.is_lost(message) => 0,
-            Role::Message(message)
-                if arrow.label.tone == Tone::Ack || message.envelope.message.kind() == Kind::Read =>
-            {
-                LANE
-            }
-            Role::Request | Role::Answer(_) | Role::Message(_) | Role::Local | Role::Counted => ANY_LINES,
-        };
+        let limit = self.most_covered(arrow);
         let own = match arrow.role {
             Role::Message(_) => Some(line.chord()),
             Role::Local => Some(lanes.line(self.lines[index].from.y)),
@@ -291,11 +296,14 @@ impl<'d, 'a> Picture<'d, 'a> {
         }
         let is_optional = limit == LANE;
         let whole = arrow.label.whole().map(|label| Arrow { label, ..arrow.clone() });
+        // A whole label may also fit where the shortened one would go.
+        let of_shortened = if whole.is_some() { self.places(index, arrow, size) } else { Vec::new() };
         let mut place = |arrow: &Arrow<'_>, limit: u32| {
             let size = style.label_size(arrow);
             let (hiding, places): (Vec<Point>, Vec<Point>) = self
                 .places(index, arrow, size)
                 .into_iter()
+                .chain(of_shortened.iter().copied())
                 .partition(|at| has_chips && self.hides_lost_message(Rect::new(*at, size)));
             let plain: Vec<Point> =
                 places.iter().copied().filter(|at| self.is_plainly_of(index, *at, size)).collect();
@@ -313,7 +321,7 @@ impl<'d, 'a> Picture<'d, 'a> {
             tries.find_map(|(places, limit)| labels.take(&places, size, own, limit))
         };
         // A label is shortened only if that covers fewer arrows.
-        let limits = [LANE, LANE + ARROW, LANE + ARROW * 2].into_iter().filter(|_| whole.is_some());
+        let limits = (0..=6).map(|arrows| LANE + ARROW * arrows).filter(|_| whole.is_some());
         let tries = limits.flat_map(|most| whole.iter().chain([arrow]).map(move |it| (it, most.min(limit))));
         let (arrow, rect) =
             tries.chain([(arrow, limit)]).find_map(|(it, limit)| Some((it, place(it, limit)?)))?;

@@ -177,6 +177,10 @@ impl Picture<'_> {
             if !drop_oldest(&mut versions, &mut cards) {
                 // The graph has to shrink into a given height, and with the clients its values would become illegible.
                 cards.iter_mut().for_each(Card::omit_client);
+                // With shorter captions, more siblings share a row.
+                if needed(&versions, &cards, LEAST_SCALE) > room(&versions, &cards) {
+                    cards.iter_mut().for_each(Card::shorten_caption);
+                }
                 break;
             }
         }

@@ -40,6 +40,8 @@ pub(crate) struct Card {
     pub(crate) vector: Vector,
     /// The caption: the version's fate, and the nodes that hold it.
     pub(super) holders: Option<String>,
+    /// The caption without a clock's offset, and with the nodes counted.
+    shortest: Option<String>,
     pub(crate) fate: Fate,
     pub(super) is_lost: bool,
     pub(crate) request: RequestId,
@@ -118,7 +120,8 @@ impl Card {
                 forms.iter().find(|words| HOLDERS.width(words) <= width * WIDEST_CAPTION / share)
             };
             let fitting = within(siblings as f64).or_else(|| within(1.0)).cloned();
-            let holders = fitting.or(shortest).filter(|words| !words.is_empty());
+            let shortest = shortest.filter(|words| !words.is_empty());
+            let holders = fitting.or_else(|| shortest.clone()).filter(|words| !words.is_empty());
             // An author who hides the writers of the tree hides them here too.
             let client = write.client(view).filter(|client| write.writer(view).contains(client));
             Self {
@@ -130,6 +133,7 @@ impl Card {
                 value,
                 vector,
                 holders,
+                shortest,
                 fate: write.fate,
                 is_lost: write.is_lost,
                 request: write.op.request,
@@ -166,6 +170,11 @@ impl Card {
     pub(crate) fn omit_client(&mut self) {
         self.client = None;
         self.client_width = 0.0;
+    }
+
+    pub(crate) fn shorten_caption(&mut self) {
+        self.holders.clone_from(&self.shortest);
+        self.holders_width = self.holders.as_ref().map_or(0.0, |holders| HOLDERS.width(holders));
     }
 
     /// The height of the line with the client's name; 0 if it has no line of its own.
