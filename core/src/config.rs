@@ -12,8 +12,8 @@ use crate::mutant::Health;
 use crate::time::Span;
 use core::fmt;
 
-/// The settings shared by all nodes of a cluster. `versions`, `counters`, `read_fanout`, `coordinator` and `hint_holder` are
-/// fixed. The others can be changed at runtime, with [`Input::Configured`](crate::Input::Configured).
+/// The settings shared by all nodes of a cluster. `versions`, `counters`, `read_fanout`, `coordinator`, `hint_holder` and `rules`
+/// are fixed. The others can be changed at runtime, with [`Input::Configured`](crate::Input::Configured).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Config {
     /// The replication factor, 1 to [`Config::MAX_N`]. Default 3 (Dynamo §4.3).
@@ -62,8 +62,26 @@ pub struct Config {
     pub coordinator: Coordination,
     /// Which node keeps the hint for a replica that misses a write. Default [`HintHolder::Fallback`].
     pub hint_holder: HintHolder,
+    /// Whose rules apply where no other setting decides. Default [`RuleSet::Dynamo`].
+    pub rules: RuleSet,
     /// [`Health::SOUND`], except in tests that inject bugs. Never serialised.
     pub health: Health,
+}
+
+/// Whose rules apply where Dynamo and Cassandra differ, and no other setting decides.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[non_exhaustive]
+pub enum RuleSet {
+    /// Those of the Dynamo paper.
+    #[default]
+    Dynamo,
+    /// Cassandra's. Under [`ReadFanout::Needed`], a get makes a [speculative retry](crate::node::speculation), and prefers the
+    /// replicas that answer fast.
+    ///
+    /// The other rules are up to the host: to pass the client's timestamp as [`Now::wall`](crate::Now::wall), and to discard
+    /// requests that are older than the timeout.
+    Cassandra,
 }
 
 /// Which nodes' responses count towards R and W.
@@ -267,6 +285,7 @@ impl Default for Config {
             read_fanout: ReadFanout::All,
             coordinator: Coordination::Replica,
             hint_holder: HintHolder::Fallback,
+            rules: RuleSet::Dynamo,
             health: Health::SOUND,
         }
     }

@@ -88,7 +88,7 @@ pub mod version;
 
 pub use config::{
     Config, ConfigError, Coordination, Counters, Detector, HintHolder, Level, PendingAcks, Quorum,
-    ReadFanout, ReadRepair, StreamFrom, Tombstones, Versions,
+    ReadFanout, ReadRepair, RuleSet, StreamFrom, Tombstones, Versions,
 };
 pub use id::{Actor, Key, NodeId, RequestId, Value};
 pub use mutant::{Health, Mutant};
@@ -101,6 +101,7 @@ pub use node::message::{Envelope, Kind, Message, Unserved};
 pub use node::note::{Ignored, Note, Unwilling};
 pub use node::outbox::{Answer, Ask, Out, Outbox, Outcome, Refusal, Request};
 pub use node::plan::{Change, Move, Plan};
+pub use node::speculation::RoundTrips;
 pub use node::transfer::Transfer;
 pub use node::{Admin, Input, Node, Start, Wake};
 pub use ring::{Ring, Walk};

@@ -18,7 +18,8 @@ pub struct Span(u64);
 pub struct Now {
     /// The monotonic clock, used for timers. Must never go backwards.
     pub mono: Time,
-    /// The wall clock, used only to timestamp writes for last-write-wins and clock truncation.
+    /// The wall clock, used only to timestamp writes for last-write-wins and clock truncation. It may show a time
+    /// [before the origin](Time::from_signed_micros).
     pub wall: Time,
 }
 
@@ -36,6 +37,19 @@ impl Time {
     #[must_use]
     pub const fn as_micros(self) -> u64 {
         self.0
+    }
+
+    /// The reading of a wall clock, which lies before the origin if `micros` is negative. Compare such readings by
+    /// [`Time::as_signed_micros`], as the protocol does with timestamps; the other operations do not apply to them.
+    #[must_use]
+    pub const fn from_signed_micros(micros: i64) -> Self {
+        Self(micros.cast_unsigned())
+    }
+
+    /// The reading of a wall clock in microseconds since the origin; negative if it lies before that.
+    #[must_use]
+    pub const fn as_signed_micros(self) -> i64 {
+        self.0.cast_signed()
     }
 
     /// The time elapsed since `earlier`; zero if `earlier` is later.

@@ -63,6 +63,9 @@ impl Writer<'_> {
             What::Took(node, request) => {
                 json!({ "event": "took", "node": self.node(*node), "op": self.op(*request) })
             }
+            What::Expired(node, request) => {
+                json!({ "event": "expired", "node": self.node(*node), "op": self.op(*request) })
+            }
             What::Lost(id, why) => {
                 json!({ "event": "lost", "message": self.message(*id), "why": why.name() })
             }
@@ -74,6 +77,9 @@ impl Writer<'_> {
             }
             What::Woke(node, Wake::HalfTime(request)) => {
                 json!({ "event": "woke", "node": self.node(*node), "why": "half-time", "op": self.op(*request) })
+            }
+            What::Woke(node, Wake::SlowRead(request)) => {
+                json!({ "event": "woke", "node": self.node(*node), "why": "slow-read", "op": self.op(*request) })
             }
             What::Woke(node, Wake::Handoff(owner)) => {
                 json!({ "event": "woke", "node": self.node(*node), "why": "handoff", "owner": self.node(*owner) })

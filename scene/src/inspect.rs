@@ -63,15 +63,10 @@ pub fn remarks(view: &View<'_>, node: &NodeSnapshot) -> Vec<String> {
     if node.slow > 1 {
         remarks.push(format!("Its messages take {} times as long.", node.slow));
     }
-    let wall = node.wall(view.snapshot.at);
-    let now = view.snapshot.at;
-    let ahead = wall.since(now);
-    let behind = now.since(wall);
-    if ahead > Span::ZERO {
-        remarks.push(format!("Its wall clock is {ahead} ahead."));
-    }
-    if behind > Span::ZERO {
-        remarks.push(format!("Its wall clock is {behind} behind."));
+    let skew = node.skew(view.snapshot.at);
+    if skew != 0 {
+        let way = if skew > 0 { "ahead" } else { "behind" };
+        remarks.push(format!("Its wall clock is {} {way}.", Span::from_micros(skew.unsigned_abs())));
     }
     remarks
 }

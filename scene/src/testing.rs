@@ -114,7 +114,14 @@ pub(crate) fn walk() -> Vec<NodeId> {
 
 pub(crate) fn put(id: &str, via: NodeId, value: &str) -> Act {
     let kind = OperationKind::Put { value: Value::new(value), context: Carried::Session };
-    Act::Operation(Operation { id: id.into(), client: "alice".into(), via, key: key(), kind })
+    Act::Operation(Operation {
+        id: id.into(),
+        client: "alice".into(),
+        via,
+        chooses_node: false,
+        key: key(),
+        kind,
+    })
 }
 
 pub(crate) fn get(id: &str, via: NodeId) -> Act {
@@ -122,6 +129,7 @@ pub(crate) fn get(id: &str, via: NodeId) -> Act {
         id: id.into(),
         client: "bob".into(),
         via,
+        chooses_node: false,
         key: key(),
         kind: OperationKind::Get,
     })
@@ -129,7 +137,14 @@ pub(crate) fn get(id: &str, via: NodeId) -> Act {
 
 pub(crate) fn delete(id: &str, via: NodeId) -> Act {
     let kind = OperationKind::Delete { context: Carried::Session };
-    Act::Operation(Operation { id: id.into(), client: "alice".into(), via, key: key(), kind })
+    Act::Operation(Operation {
+        id: id.into(),
+        client: "alice".into(),
+        via,
+        chooses_node: false,
+        key: key(),
+        kind,
+    })
 }
 
 pub(crate) fn any(kind: Kind) -> ringside_sim::Matcher {

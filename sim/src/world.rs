@@ -12,6 +12,7 @@ mod data;
 mod delivery;
 mod detail;
 mod draft;
+mod expiry;
 mod faults;
 mod host;
 mod load;
@@ -22,8 +23,11 @@ mod one_message;
 mod queue;
 mod quiet;
 mod requests;
+mod round_trips;
+mod routing;
 mod seeds;
 mod snapshots;
+mod stamps;
 mod untimed;
 
 pub(crate) use detail::Detail;
@@ -42,15 +46,17 @@ use client::Clients;
 use data::Filler;
 use draft::Draft;
 use host::Host;
-use load::{Load, Targets};
+use load::Load;
 use lost_writes::LostWrites;
 use queue::{Due, Queue, Rank};
 use ringside_core::hash::Fingerprint;
 use ringside_core::{
-    Config, Envelope, Founders, Input, Members, Message, Node, NodeId, Outbox, Plan, RequestId, Ring, Span,
-    Start, Time,
+    Config, Envelope, Founders, Input, Members, Message, Node, NodeId, Outbox, Plan, RequestId, Ring,
+    RoundTrips, Span, Start, Time,
 };
+use routing::Targets;
 use rpds::RedBlackTreeMapSync;
+use stamps::ClientStamps;
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::Hasher;
 use std::sync::Arc;
@@ -74,6 +80,8 @@ pub struct World {
     hosts: Vec<Arc<Host>>,
     /// The network settings in force.
     network: Network,
+    /// What nodes expect of that network, if they time their reads.
+    round_trips: Option<RoundTrips>,
     links: Links,
     held: Vec<Held>,
     queue: Queue,
@@ -81,13 +89,14 @@ pub struct World {
     last_step: Time,
     wakes: BTreeSet<(Time, NodeId)>,
     clients: Clients,
+    stamps: ClientStamps,
     causality: Causality,
     lost_writes: LostWrites,
     delays: Rng,
     losses: Rng,
     copies: Rng,
     /// Every message sent so far; `None` if the run has no replay action that may need them.
-    sent: Option<RedBlackTreeMapSync<MessageId, Envelope>>,
+    sent: Option<RedBlackTreeMapSync<MessageId, Packet>>,
     /// The workloads that have begun.
     loads: Vec<Load>,
     /// How many of the workloads were started manually.
@@ -104,11 +113,19 @@ pub struct World {
     longest_delay: Span,
 }
 
+/// A message on its way.
+#[derive(Clone, Debug)]
+struct Packet {
+    envelope: Envelope,
+    /// When its node sent it. A duplicate or a replay is as old as its original.
+    sent: Time,
+}
+
 /// A held message, and what will happen to it once it is released.
 #[derive(Clone, Debug)]
 struct Held {
     id: MessageId,
-    envelope: Envelope,
+    packet: Packet,
     lost: Option<Loss>,
     is_copy: bool,
     /// Whether the message was held individually rather than by a rule. If so, only a release that matches the message sends it
@@ -151,12 +168,14 @@ impl World {
             config,
             hosts,
             network: setup.network.clone(),
+            round_trips: round_trips::expected(setup, &setup.network),
             links: Links::default(),
             held: Vec::new(),
             queue: Queue::default(),
             last_step: Time::ZERO,
             wakes,
             clients: Clients::default(),
+            stamps: ClientStamps::default(),
             causality: Causality::default(),
             lost_writes: LostWrites::default(),
             delays,
@@ -259,7 +278,7 @@ impl World {
     /// The messages in flight.
     pub(crate) fn in_flight(&self) -> impl Iterator<Item = &Message> + '_ {
         self.queue.iter().filter_map(|due| match due {
-            Due::Arrival(_, envelope, _) => Some(&envelope.message),
+            Due::Arrival(_, packet, _) => Some(&packet.envelope.message),
             Due::Waited(..) | Due::Step(_) | Due::Load(_) => None,
         })
     }
@@ -340,7 +359,7 @@ impl World {
                     let act = self.scenario.steps[index as usize].act.clone();
                     self.perform(act, Some(index), log);
                 }
-                Due::Arrival(id, envelope, lost) => self.arrive(id, envelope, lost, log),
+                Due::Arrival(id, packet, lost) => self.arrive(id, packet, lost, log),
                 Due::Load(at) => self.ask_next(at, log),
                 Due::Waited(node, waiting) => self.take(node, waiting, log),
             },

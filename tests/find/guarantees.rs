@@ -5,7 +5,7 @@ use super::{cluster, search};
 use ringside_sim::explore::find::Search;
 use ringside_sim::guarantee::Fault;
 use ringside_sim::rng::{Purpose, Rng};
-use ringside_sim::{Claim, Judgement, OpOutcome, Recording, Scenario, Setup, Verdict};
+use ringside_sim::{Claim, ClientRouting, Judgement, OpOutcome, Recording, Scenario, Setup, Verdict};
 use std::collections::BTreeSet;
 
 pub(super) struct Dice(Rng);
@@ -28,8 +28,9 @@ impl Dice {
         ];
         let size = match self.0.below(4) {
             0 => format!(
-                "datacenters = {{ x = ['a', 'b', 'c', 'd'], y = ['e', 'f', 'g'] }}; n = {{ x = 3, y = 3 }}; {}",
-                self.pick(&levels)
+                "datacenters = {{ x = ['a', 'b', 'c', 'd'], y = ['e', 'f', 'g'] }}; n = {{ x = 3, y = 3 }}; {}; client_routing = '{}'",
+                self.pick(&levels),
+                self.pick(&["local", "any"])
             ),
             spare => format!("nodes = {}; {}", 2 + spare, self.pick(&counts)),
         };
@@ -41,6 +42,7 @@ impl Dice {
                 "quorum = 'sloppy'",
             ]),
             *self.pick(&["versions = 'dotted'", "versions = 'last-write-wins'"]),
+            *self.pick(&["", "", "rules = 'cassandra'", "rules = 'cassandra'; read_fanout = 'needed'"]),
             *self.pick(&["read_repair = 'blocking'", "read_repair = 'async'"]),
             *self.pick(&["", "", "tombstones = '10d'", "tombstones = '2s'", "tombstones = 'all-replicas'"]),
             *self.pick(&["", "", "sync = '100ms'", "hint_window = '2s'", "anti_entropy = 'off'"]),
@@ -78,11 +80,15 @@ impl Dice {
         let mut text = Scenario { setup: setup.clone(), ..Scenario::default() }.to_toml();
         for (client, name) in [("alice", "a"), ("bob", "b")] {
             let mut when = "at = '2ms'".to_owned();
+            let nodes = match setup.client_routing {
+                ClientRouting::Local => self.pick(&setup.centres).nodes.clone(),
+                ClientRouting::Any => setup.nodes().collect(),
+            };
             for number in 0..6 {
                 let kinds = ["put", "put", "put", "delete", "get", "get"];
                 let kind = if client == "alice" { *self.pick(&kinds) } else { "get" };
                 let value = if kind == "put" { format!("value = 'v{number}', ") } else { String::new() };
-                let via = self.pick(&setup.names);
+                let via = &setup.names[self.pick(&nodes).index()];
                 text += &format!(
                     "\n[[step]]\n{when}\n{kind} = {{ id = '{name}{number}', key = 'k', {value}via = '{via}', client = '{client}' }}\n"
                 );

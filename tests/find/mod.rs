@@ -119,11 +119,17 @@ const TWO_DATACENTERS: &str = "datacenters = { east = ['e1', 'e2', 'e3'], west =
 
 #[test]
 fn a_remedy_is_guaranteed_even_if_it_takes_two_settings_and_is_one_that_the_store_offers() {
-    let two = format!("preset = 'cassandra'; {TWO_DATACENTERS}; [network]; between = {{ delay = '40ms' }}");
+    let local = format!("preset = 'cassandra'; {TWO_DATACENTERS}; [network]; between = {{ delay = '40ms' }}");
+    let roaming = format!("client_routing = 'any'; {local}");
     let blocking = "In Cassandra: leave the table's read_repair at BLOCKING, its default; read at QUORUM.";
     for (lines, setting, advice) in [
         ("", "read_repair = \"blocking\", quorum = \"strict\"", None),
-        (&two, "read_repair = \"blocking\", r = \"quorum\"", Some(blocking)),
+        (
+            &local,
+            "read_repair = \"blocking\"",
+            Some("In Cassandra: leave the table's read_repair at BLOCKING, its default."),
+        ),
+        (&roaming, "read_repair = \"blocking\", r = \"quorum\"", Some(blocking)),
         (
             "preset = 'cassandra'; r = 'ONE'; w = 'ONE'",
             "read_repair = \"blocking\", r = \"quorum\"",

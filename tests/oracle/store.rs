@@ -46,7 +46,8 @@ fn scenario((r, w): (u32, u32), latency: &Latency) -> Scenario {
         let replicas = ring.preference(&key, 3);
         let mut step = |when: When, id: String, kind: OperationKind| {
             let via: NodeId = replicas[random.below(3) as usize];
-            let operation = Operation { id, client: "client".into(), via, key: key.clone(), kind };
+            let operation =
+                Operation { id, client: "client".into(), via, chooses_node: false, key: key.clone(), kind };
             steps.push(Step { when, act: Act::Operation(operation), say: None });
         };
         let put = format!("w{number}");

@@ -93,7 +93,7 @@ const LAID_OUT: usize = 2;
 /// Stories for sentences that generated ones hardly ever have: a datacenter without a quorum, an ack before a sync, a forward to
 /// a fallback, stale reads by a hint, a pending owner and a lower N, a refusal, a hint that comes after a repair, a put of another
 /// key beside a get, and a sibling whose client has hardly any room.
-const RARE: [&str; 11] = [
+const RARE: [&str; 12] = [
     "ringside = 1
     cluster = { preset = 'cassandra', datacenters = { east = ['A', 'B', 'C'], west = ['D', 'E', 'F'] }, n = 3 }
     step = [{ partition = [['east'], ['west']] }, { put = { key = 'cart', value = 'tea', w = 'each-quorum', via = 'A' } }]",
@@ -145,6 +145,11 @@ const RARE: [&str; 11] = [
     n = { east = 2, west = 2 }
     w = 'local-quorum'
     hint_holder = 'coordinator'",
+    "ringside = 2
+    cluster.versions = 'lww'
+    ring = { tokens = { A = 10, B = 30, C = 50, D = 70 }, keys = { cart = 20 } }
+    step = [{ skew = { node = 'A', by = '-10ms' } }, { at = '10ms', put = { key = 'cart', value = 'tea', via = 'B' } },
+            { at = '20ms', put = { key = 'cart', value = 'jam', via = 'A' } }, { get = { key = 'cart', via = 'B' } }]",
 ];
 
 /// With W = 1, its put does not wait for the replicas that are cut off, so its get begins before A avoids them.

@@ -1,7 +1,7 @@
 //! A simple reading of a run's trace, for what the pictures state. It uses nothing of `ringside-scene`, and is slow where that
 //! is simpler.
 
-use ringside_core::{Key, Kind, Message, NodeId, Note, RequestId, Siblings, Versions};
+use ringside_core::{Key, Kind, Message, NodeId, Note, RequestId, RuleSet, Siblings, Versions};
 use ringside_sim::trace::OpKind;
 use ringside_sim::{
     Act, Claim, Event, MessageRecord, NodeState, Op, OpOutcome, Recording, Snapshot, Verdict, What,
@@ -67,15 +67,25 @@ impl<'a> Reading<'a> {
         self.now.plan.has(node) || disk.runs() && disk.state != NodeState::Left || disk.owed.has(key)
     }
 
-    /// In µs: the time of its event, on its coordinator's clock.
-    pub(crate) fn timestamp(&self, write: &Op) -> u64 {
-        let (dot, position) = write.dot.expect("it is a write");
+    /// In µs: the time of its event on its coordinator's clock or, under Cassandra's rules, the time at which it was sent on
+    /// the clock of the node that was asked. That clock gives no timestamp twice.
+    pub(crate) fn timestamp(&self, write: &Op) -> i64 {
+        if self.run.setup().config.rules == RuleSet::Dynamo {
+            let (dot, position) = write.dot.expect("it is a write");
+            return self.clock(dot.actor.node, position);
+        }
+        let sent = self.run.trace().requests().iter().filter(|op| op.kind.is_write() && op.via == write.via);
+        sent.take_while(|op| op.start_at <= write.start_at)
+            .fold(i64::MIN, |latest, op| self.clock(op.via, op.start_at).max(latest + 1))
+    }
+
+    fn clock(&self, of: NodeId, position: u64) -> i64 {
         let skews =
             self.events().take_while(|(at, _)| *at < position).filter_map(|(_, event)| match event.act() {
-                Some(&Act::Skew { node, by }) if node == dot.actor.node => Some(by),
+                Some(&Act::Skew { node, by }) if node == of => Some(by),
                 _ => None,
             });
-        self.run.trace().time_of(position).as_micros().saturating_add_signed(skews.sum())
+        self.run.trace().time_of(position).as_micros().cast_signed() + skews.sum::<i64>()
     }
 
     pub(crate) fn outranks(&self, one: &Op, other: &Op) -> bool {
@@ -287,4 +297,10 @@ pub(crate) fn share(then: &Snapshot, pair: [NodeId; 2], key: &Key) -> bool {
         None => then.owners(key),
     };
     pair.iter().all(|node| owners.contains(node))
+}
+
+/// The µs of a timestamp such as `5 ms` or `−195 ms`.
+pub(crate) fn shown_timestamp(shown: &str) -> Option<i64> {
+    let (sign, length) = shown.strip_prefix('−').map_or((1, shown), |length| (-1, length));
+    Some(sign * ringside_sim::scenario::span(length).ok()?.as_micros().cast_signed())
 }

@@ -1,10 +1,9 @@
 //! The kinds of sentence that state a fact or a cause, and what makes each true.
 
 use ringside_core::{Key, Kind, Message, NodeId, Note};
-use ringside_sim::scenario::span;
 use ringside_sim::{Act, Op, OpOutcome};
 
-use super::reading::{Reading, replies, succeeded, value};
+use super::reading::{Reading, replies, shown_timestamp, succeeded, value};
 use super::ring::siblings::true_reason;
 use super::statement::{Rule, Subject, lists, parts};
 
@@ -30,7 +29,7 @@ const MECHANISMS: &[Rule] = &[
     }),
     ("{} to {}: write ({}, timestamp {}, hint for {}), arrived after {}", |s, said| {
         let (from, to, owner) = (s.node(said[0])?, s.node(said[1])?, s.node(said[4])?);
-        let shown = span(said[3]).ok()?.as_micros();
+        let shown = shown_timestamp(said[3])?;
         let is_stamped = |write: &&Op| s.reading.timestamp(write).abs_diff(shown) < 1_000;
         Some(s.reading.run.trace().messages().iter().any(|sent| {
             let Message::Write { versions, hint_for, .. } = &sent.envelope.message else { return false };
@@ -128,7 +127,7 @@ const ANSWERS: &[Rule] = &[
     ("{} discarded {}: its timestamp, {}, is older than that of {}, {}.", |s, said| {
         let (put, winner) = (s.op?, s.write(said[3])?);
         let is_stamped = |shown: &str, write| {
-            span(shown).is_ok_and(|shown| s.reading.timestamp(write).abs_diff(shown.as_micros()) < 1_000)
+            shown_timestamp(shown).is_some_and(|shown| s.reading.timestamp(write).abs_diff(shown) < 1_000)
         };
         let stamps = said[2] != said[4]
             && is_stamped(said[2], put)
@@ -279,6 +278,23 @@ const HOLDINGS: &[Rule] = &[
         Some(said[1].parse::<usize>().ok()? + newer == s.reading.now.nodes[node.index()].store.len())
     }),
     ("{} holds {}.", holds),
+    ("At {}: {}, timestamp {}.", |s, said| {
+        let (shown, of_get) =
+            said[2].strip_suffix(", own copy").map_or((said[2], false), |shown| (shown, true));
+        let node = s.node(said[0])?;
+        let is_there = |write: &Op| {
+            let coordinated =
+                s.reading.run.trace().ops().iter().filter(|op| op.coordinator.is_some_and(|it| it.0 == node));
+            let mut here =
+                coordinated.flat_map(|op| if of_get { s.reading.writers(op.own.as_ref()) } else { vec![op] });
+            here.any(|it| it == write)
+        };
+        Some(stamped(s, said[1], shown)?.into_iter().any(is_there))
+    }),
+    ("{} keeps {} for {}, @ {}.", |s, said| {
+        let (holder, key) = (s.node(said[0])?, s.key?);
+        Some(stamped(s, said[1], said[3])?.iter().any(|write| s.reading.kept(holder, key).contains(write)))
+    }),
     ("{} ({}), by {}: {}; {}.", version),
     ("{} considers {} {}, phi {}", |s, said| {
         let (now, member) = (&s.reading.now, s.node(said[1])?);
@@ -355,6 +371,14 @@ fn discarded(s: &Subject<'_>, nodes: &str, put: &Op) -> Option<bool> {
     })
 }
 
+/// The writes that are shown as this value, or as `deleted`, and have this timestamp to within 1 ms.
+fn stamped<'a>(s: &Subject<'a>, value: &str, timestamp: &str) -> Option<Vec<&'a Op>> {
+    let shown = shown_timestamp(timestamp)?;
+    let mut writes = s.writes(if value == "deleted" { "the delete" } else { value });
+    writes.retain(|write| s.reading.timestamp(write).abs_diff(shown) < 1_000);
+    Some(writes)
+}
+
 /// `B holds milk, @ 5 ms, stale.`
 fn holds(s: &Subject<'_>, said: &[&str]) -> Option<bool> {
     let (reading, key) = (s.reading, s.key?);
@@ -365,11 +389,12 @@ fn holds(s: &Subject<'_>, said: &[&str]) -> Option<bool> {
     let (values, stamp) =
         values.split_once(", @ ").map_or((values, None), |(values, stamp)| (values, Some(stamp)));
     let is_stamped = |stamp: &str| {
-        span(stamp).map(|stamp| stamp.as_micros()).is_ok_and(|shown| {
+        shown_timestamp(stamp).is_some_and(|shown| {
             // From a minute on, a timestamp may stop at its minutes or seconds.
-            let is_last = |unit: &u64| shown >= 60_000_000 && shown.is_multiple_of(*unit);
+            let (length, exact) = (shown.unsigned_abs(), reading.timestamp(own[0]));
+            let is_last = |unit: &u64| length >= 60_000_000 && length.is_multiple_of(*unit);
             let unit = [60_000_000, 1_000_000].into_iter().find(is_last).unwrap_or(1_000);
-            (shown..shown + unit).contains(&reading.timestamp(own[0]))
+            (length..length + unit).contains(&exact.unsigned_abs()) && shown.signum() * exact.signum() >= 0
         })
     };
     let nodes = reading.run.setup().nodes().filter(|node| reading.counts(*node, key));

@@ -21,10 +21,6 @@ pub(super) const DURATIONS: &[Rule] = &[
             first.contains(&silent) && !replies(s.op?).contains(&silent) && !first.contains(&fallback);
         Some(took(s, said[0])? && coordinates(s, said[1])? && has_waited && last_sender(s)? == fallback)
     }),
-    ("It took {}: {} waited half the timeout to retry, which Cassandra does sooner.", |s, said| {
-        let has_waited = s.op?.end.as_ref()?.at.since(s.op?.start).times(2) >= s.reading.now.config.timeout;
-        Some(took(s, said[0])? && coordinates(s, said[1])? && has_waited)
-    }),
     ("It took {}: {} waited for {}.", |s, said| {
         Some(took(s, said[0])? && coordinates(s, said[1])? && last_sender(s)? == s.node(said[2])?)
     }),

@@ -68,7 +68,7 @@ fn each_keyword_is_read_written_and_kept_by_a_link() {
                 "{key} = {word} is not written"
             );
             let link = FileLink::parse(&FileLink::to(file.clone()).to_text()).unwrap();
-            assert_eq!(link.file, *file, "a link loses {key} = {word}");
+            assert_eq!(link.file, file.with_named_vias(), "a link loses {key} = {word}");
         }
     }
 }

@@ -33,10 +33,13 @@ fn table(name: &str) -> String {
 /// Settings of `[cluster]`, with their defaults.
 fn settings(keys: &[Key]) -> String {
     let defaults = ScenarioFile::parse("ringside = 2").unwrap();
+    // `client_routing` matters only with several datacenters.
+    let in_datacenters =
+        ScenarioFile::parse("ringside = 2\ncluster.datacenters = { x = ['A'], y = ['B'] }").unwrap();
     let listed = defaults.settings();
     let row = |key: &Key| {
         let default = match FixedSetting::named(key.name) {
-            Some(setting) => Some(setting.written(defaults.setup())),
+            Some(setting) => Some(setting.written(in_datacenters.setup())),
             None => listed.iter().find(|(name, _)| name == key.name).map(|(_, value)| value.clone()),
         };
         let default = default.as_deref().map(code).unwrap_or_default();

@@ -12,6 +12,7 @@ pub enum ReadFanout {
     All,
     /// As many as R or the level needs, as in Cassandra: the coordinator's own copy, then its datacenter, then in the order of
     /// the preference list. A further replica is asked for each that is silent for half of the time left, or declines.
+    /// [`RuleSet::Cassandra`](crate::RuleSet::Cassandra) changes that order and that time.
     ///
     /// Only replicas that were read are repaired. [Blocking](crate::ReadRepair::Blocking) read repair waits for R of them, so
     /// it makes reads monotonic only if 2R > N.
@@ -67,10 +68,10 @@ impl Config {
         self.hint_holder == HintHolder::Coordinator
     }
 
-    /// These settings with the read fan-out, the coordinator and the hint holder of `other`.
+    /// These settings with the read fan-out, the coordinator, the hint holder and the rules of `other`.
     #[must_use]
     pub const fn with_routing_of(self, other: &Self) -> Self {
-        let Self { read_fanout, coordinator, hint_holder, .. } = *other;
-        Self { read_fanout, coordinator, hint_holder, ..self }
+        let Self { read_fanout, coordinator, hint_holder, rules, .. } = *other;
+        Self { read_fanout, coordinator, hint_holder, rules, ..self }
     }
 }

@@ -5,7 +5,7 @@
 
 use super::{
     Config, Coordination, Counters, Detector, HintHolder, Level, PendingAcks, Quorum, ReadFanout, ReadRepair,
-    StreamFrom, Tombstones, Versions,
+    RuleSet, StreamFrom, Tombstones, Versions,
 };
 use crate::node::cluster::check_settings;
 use crate::time::Span;
@@ -91,6 +91,7 @@ form! {
         read_fanout: ReadFanout as ReadFanout,
         coordinator: Coordination as Coordinator,
         hint_holder: HintHolder as HintHolder,
+        rules: RuleSet as Rules,
     }
 }
 

@@ -16,6 +16,7 @@ use super::note::{Ignored, Note};
 use super::outbox::{Answer, Ask, Outcome, Refusal, Request};
 use super::pending::{Pending, Work};
 use super::sloppy_quorum::Slots;
+use super::speculation::{Latencies, RoundTrips};
 use super::store::Store;
 use super::{Turn, Wake};
 use crate::config::{Config, Quorum};
@@ -42,6 +43,7 @@ pub struct Coordinator {
     /// They are forgotten once a tombstone being collected covers them, so that deleted values are not resurrected.
     /// After a grace period, no message says so, and this node's next write of the key brings them back.
     written_for_others: Store,
+    latencies: Latencies,
 }
 
 /// A request that its coordinator is about to send out.
@@ -59,11 +61,17 @@ enum Due {
     HalfTime,
     /// The full timeout.
     Timeout,
+    /// The time of a [speculative retry](super::speculation).
+    SlowRead,
 }
 
 impl Coordinator {
     pub(super) fn new() -> Self {
         Self::default()
+    }
+
+    pub(super) const fn expect_round_trips(&mut self, round_trips: RoundTrips) {
+        self.latencies.expected = Some(round_trips);
     }
 
     /// Retains the versions of a key that is dropped from the disk, if this actor has written it.
@@ -93,6 +101,7 @@ impl Coordinator {
         self.wakes.first().map(|&(at, request, due)| match due {
             Due::HalfTime => (at, Wake::HalfTime(request)),
             Due::Timeout => (at, Wake::TimeLimit(request)),
+            Due::SlowRead => (at, Wake::SlowRead(request)),
         })
     }
 
@@ -154,6 +163,7 @@ impl Coordinator {
             slots,
             need,
             half_time,
+            slow_at: None,
             keeps_hints,
             deadline,
             answered: false,
@@ -179,6 +189,7 @@ impl Coordinator {
                     self.replace_silent(turn, request);
                 }
                 Due::Timeout => self.on_timeout(turn, disk, request),
+                Due::SlowRead => self.speculate(turn, request),
             }
         }
     }
@@ -197,6 +208,7 @@ impl Coordinator {
                 disk.hints.keep(turn, Some(request), owner, &pending.key, versions);
             }
         }
+        self.time_unanswered_reads(turn, request);
         self.repair_lagging(turn, disk, request, true);
         self.close(turn, request);
     }
@@ -206,6 +218,9 @@ impl Coordinator {
         self.wakes.remove(&(pending.deadline, request, Due::Timeout));
         if let Some(half_time) = pending.half_time {
             self.wakes.remove(&(half_time, request, Due::HalfTime));
+        }
+        if let Some(slow_at) = pending.slow_at {
+            self.wakes.remove(&(slow_at, request, Due::SlowRead));
         }
         turn.out.note(Note::Finished { request, silent: pending.silent() });
     }

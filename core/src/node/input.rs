@@ -80,6 +80,9 @@ pub enum Wake {
     Collection,
     /// A request or batch of a range transfer is retried.
     Transfer,
+    /// A get that this node coordinates has been slower than 99 % of recent reads, and makes a
+    /// [speculative retry](super::speculation).
+    SlowRead(RequestId),
 }
 
 /// The context that mechanisms borrow while the node handles one input.
@@ -102,6 +105,11 @@ impl Turn<'_> {
     /// Whether requests may go to `node`: it is believed up and has left none unanswered.
     pub(crate) fn answers(&self, node: NodeId) -> bool {
         self.up(node) && !self.detector.avoids(node)
+    }
+
+    /// Whether `node` is in another datacenter.
+    pub(crate) fn is_distant(&self, node: NodeId) -> bool {
+        self.ring.centre(node) != self.ring.centre(self.me)
     }
 
     /// Whether a write is made from its timestamp alone, and so needs no copy of its key.

@@ -32,6 +32,7 @@ mod replica;
 mod requests;
 mod reserve;
 pub mod sloppy_quorum;
+pub mod speculation;
 pub mod store;
 pub mod tombstones;
 pub mod transfer;
@@ -61,6 +62,7 @@ use outbox::{Out, Outbox};
 use probes::Probes;
 use quorums::Quorums;
 use requests::Arrival;
+use speculation::RoundTrips;
 use tombstones::Collection;
 use transfer::{Roles, Transfers};
 
@@ -203,6 +205,12 @@ impl Node {
                 self.detector.on_sent(now.mono, &self.config, *to);
             }
         }
+    }
+
+    /// Tells the node how long its network takes, so that even its first gets make a [speculative retry](speculation) in time.
+    /// Without this call, it assumes half the timeout until it has timed about 200 reads. The times are not stored on disk.
+    pub const fn expect_round_trips(&mut self, round_trips: RoundTrips) {
+        self.coordinator.expect_round_trips(round_trips);
     }
 
     /// When the node next needs [`Input::Woke`], on the monotonic clock, and why; `None` if no timer is set. Any input can

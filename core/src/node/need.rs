@@ -16,6 +16,7 @@ use smallvec::SmallVec;
 /// The answers that a request waits for.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Need {
+    level: Level,
     parts: SmallVec<Tally, 2>,
 }
 
@@ -43,7 +44,11 @@ impl Need {
             let owners = slots.owners().filter(|owner| quota.accepts(turn.ring, *owner)).collect();
             Tally { quota, owners, have: 0 }
         };
-        Self { parts: quotas.into_iter().map(part).collect() }
+        Self { level, parts: quotas.into_iter().map(part).collect() }
+    }
+
+    pub(super) const fn level(&self) -> Level {
+        self.level
     }
 
     /// The number of answers needed, over all datacenters.

@@ -23,6 +23,8 @@ pub struct Pending {
     pub(super) need: Need,
     /// The time at which other nodes replace silent replicas: fallbacks for a put, the reserve for a get.
     pub(super) half_time: Option<Time>,
+    /// The time at which a get makes a [speculative retry](super::speculation).
+    pub(super) slow_at: Option<Time>,
     pub(super) keeps_hints: bool,
     pub(super) deadline: Time,
     pub(super) answered: bool,
@@ -125,6 +127,11 @@ impl Pending {
         } else {
             turn.out.note(Note::NotCounted { request, from, owner: from });
         }
+    }
+
+    /// Whether this is a get that has its result, although it may still wait for a blocking repair.
+    pub(super) const fn has_result(&self) -> bool {
+        matches!(&self.work, Work::Get(reads) if reads.returned.is_some())
     }
 
     pub(super) fn counted_enough(&self) -> bool {

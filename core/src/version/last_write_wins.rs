@@ -7,7 +7,6 @@
 
 use super::siblings::Write;
 use super::{Content, Dot, Siblings, VersionVector, truncated};
-use crate::time::Time;
 
 pub(super) fn put(held: &mut Siblings, write: Write, seen: &VersionVector, content: Content) {
     let mut alone = Siblings::new();
@@ -31,6 +30,9 @@ pub(super) fn merge(held: &mut Siblings, other: &Siblings, limit: u32) {
 
 /// The version that ranks highest wins: by time, then by actor, then by counter, for writes of one actor in one
 /// microsecond. Where dots repeat, the content decides.
-fn rank(set: &Siblings) -> Option<(Time, Dot, &Content)> {
-    set.versions().iter().map(|version| (version.wall, version.dot, &version.content)).max()
+fn rank(set: &Siblings) -> Option<(i64, Dot, &Content)> {
+    set.versions()
+        .iter()
+        .map(|version| (version.wall.as_signed_micros(), version.dot, &version.content))
+        .max()
 }

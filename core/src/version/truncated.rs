@@ -71,7 +71,7 @@ pub(super) fn truncate(held: &mut Siblings, limit: u32) {
     };
     // `iter` is ordered by actor and the sort is stable, so ties are broken by actor.
     let mut dots: Vec<Dot> = clock.iter().collect();
-    crate::order::by_number(&mut dots, |dot| clock.times.of(*dot).as_micros());
+    crate::order::by_number(&mut dots, |dot| clock.times.of(*dot).as_signed_micros().abs_diff(i64::MIN));
     dots.truncate(too_many);
     let clock = &mut held.make_mut().clock;
     clock.forget(&dots);

@@ -172,5 +172,5 @@ pub(crate) fn operation(
     {
         *context = sender::context_of(run, &client, &key);
     }
-    Operation { id: run.recording().next_op_id(), client, via, key, kind }
+    Operation { id: run.recording().next_op_id(), client, via, chooses_node: false, key, kind }
 }

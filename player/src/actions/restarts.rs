@@ -118,8 +118,7 @@ pub(crate) fn change_setup(deck: &mut Deck, name: &str, word: &str, change: impl
     // New datacenters get clients that stay in them. Any other change keeps the routing of the file or link that was opened.
     let datacenters = scenario.setup.centres.len();
     if datacenters != deck.run.recording().setup().centres.len() {
-        scenario.setup.client_routing =
-            if datacenters == 0 { ClientRouting::Any } else { ClientRouting::Local };
+        scenario.setup.client_routing = ClientRouting::default_for(datacenters);
     }
     restart_from(deck, name, word, scenario.into());
 }

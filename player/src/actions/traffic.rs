@@ -32,7 +32,6 @@ const STOPPED_FIRST: &str = "First, the traffic was stopped.";
 pub(super) fn start(deck: &mut Deck, activity: &mut Activity, workload: Workload) -> Result<(), Refusal> {
     add_to_story(deck, activity, &Turn::Next, Motion::Plays, |deck, _| {
         deck.change_run(Run::drop_opening_ahead);
-        deck.change_run(Run::keep_clients_local);
         deck.act(Act::Workload(workload))
     })?;
     let has_timeline = |view| [StageView::RING, StageView::DATACENTERS, StageView::CHARTS].contains(&view);

@@ -251,7 +251,12 @@ pub(super) fn answer_between(run: &Run, before: u64, after: u64) -> Option<Strin
         let at_once = match &event.what {
             What::GaveUp(request) | What::Asked(_, request) => Some(request),
             What::Act { request, .. } => request.as_ref(),
-            What::Delivered(_) | What::Waits(_) | What::Took(..) | What::Lost(..) | What::Woke(..) => None,
+            What::Delivered(_)
+            | What::Waits(_)
+            | What::Took(..)
+            | What::Expired(..)
+            | What::Lost(..)
+            | What::Woke(..) => None,
         };
         event.answers.iter().map(|(request, _)| request).chain(at_once)
     });

@@ -3,7 +3,7 @@
 use super::branch::{Branch, Parent, label};
 use super::{AT_ONCE, Run};
 use ringside_scene::Performed;
-use ringside_sim::{Act, ClientRouting, Recording, ScenarioFile, Setup};
+use ringside_sim::{Recording, ScenarioFile, Setup};
 
 /// The name of a new run of the scenario as it was opened.
 const STARTED_OVER: &str = "started over";
@@ -35,25 +35,6 @@ impl Run {
         let recording = self.recording().with_file(file, position);
         debug_assert_eq!(recording.digest_at(position), self.recording().digest_at(position));
         recording
-    }
-
-    /// Lets the clients of a first workload stay in their datacenters, as real drivers do. A file without a workload has had no
-    /// reason to say so, and the page has no control for it.
-    pub(crate) fn keep_clients_local(&mut self) {
-        let recording = self.recording();
-        let steps = recording.scenario().steps.iter().map(|step| &step.act);
-        let mut acts = steps.chain(recording.acts().iter().map(|placed| &placed.act));
-        if recording.setup().centres.len() < 2
-            || recording.setup().client_routing == ClientRouting::Local
-            || acts.any(|act| matches!(act, Act::Workload(_)))
-        {
-            return;
-        }
-        let spot = self.spot();
-        let local =
-            self.with_setup(Setup { client_routing: ClientRouting::Local, ..recording.setup().clone() });
-        self.restart("with local clients".to_owned(), local);
-        self.move_to_spot(spot);
     }
 
     /// Switches to `recording`, which is this run with more actions, and moves the clock past the first `done` of them.

@@ -158,7 +158,7 @@ ring = { tokens = { A = 10, B = 30, C = 50, D = 70, E = 90 }, keys = { "session:
 network = { delay = "uniform 1ms 4ms" }
 step = [
   { crash = "C" },
-  { put = { key = "session:8f3a2c", value = "honey" } },
+  { put = { key = "session:8f3a2c", value = "honey", via = "B" } },
   { restart = "C" },
   { plus = "1s", note = true },
 ]

@@ -118,9 +118,10 @@ fn only_new_datacenters_make_clients_stay_in_them() {
     assert_eq!(restart(&mut session, Restart::Nodes(8)), ClientRouting::Local);
     assert_eq!(restart(&mut session, datacenters(|setup| sites::centres(setup, 1))), ClientRouting::Any);
 
-    let file =
-        ScenarioFile::parse("ringside = 2\ncluster.centres = { east = ['A', 'B'], west = ['C', 'D'] }")
-            .unwrap();
+    let file = ScenarioFile::parse(
+        "ringside = 2\n[cluster]\nclient_routing = 'any'\ncentres = { east = ['A', 'B'], west = ['C', 'D'] }",
+    )
+    .unwrap();
     let mut opened = Session::open(file, Vec::new());
     assert_eq!(restart(&mut opened, datacenters(|setup| sites::racks(setup, 2))), ClientRouting::Any);
 }

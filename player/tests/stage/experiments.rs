@@ -308,6 +308,7 @@ fn the_cassandra_preset_reads_only_what_it_needs_and_another_preset_undoes_that(
             sites::racks(setup, 2);
         })));
         assert_eq!(session.recording().setup().config.reads_only_needed(), expected);
+        assert_eq!(session.recording().setup().clients_ask_replicas(), expected);
     }
 }
 
@@ -320,4 +321,17 @@ fn the_read_repair_experiment_makes_a_replica_stale_that_the_get_reads() {
     };
     assert_eq!(start(2).err(), None);
     assert!(start(1).unwrap_err().reason().contains("Raise R"));
+}
+
+#[test]
+fn the_read_repair_experiment_follows_a_coordinator_that_has_learned_to_avoid_a_slow_replica() {
+    for slow in ["A", "B", "C"] {
+        let text = format!(
+            "ringside = 2\ncluster = {{ preset = 'cassandra', nodes = 3 }}
+            step = [{{ slow = {{ node = '{slow}', factor = 20 }} }}, {{ workload = {{ rate = 50, for = '1s', reads = '100%' }} }}]"
+        );
+        let mut session = Session::open(ringside_sim::ScenarioFile::parse(&text).unwrap(), Vec::new());
+        session.send(Intent::Seek(Seek::End));
+        assert_eq!(try_experiment(&mut session, Experiment::ReadRepair).err(), None, "{slow} is slow");
+    }
 }

@@ -8,7 +8,6 @@ use crate::facts::balance::percent;
 use crate::facts::cause::{self, Reach};
 use crate::facts::timing::{self, TooSoon};
 use crate::narration::narrate::Sentence;
-use crate::narration::traffic::LATE_RETRY;
 use crate::narration::{text, wording};
 use crate::story::{Performed, violation};
 use crate::{Selection, View};
@@ -47,7 +46,7 @@ pub(super) fn of_request(runs: Runs<'_>, ops: [&Op; 2], names: &[Side; 2]) -> Se
     if differs(runs, ops) {
         Sentence::new(kind_of_difference(ops), contrast(runs, ops, names))
     } else {
-        Sentence::new(on_both_sides(runs[0], ops[0]), speeds(runs, ops, names).unwrap_or_default())
+        Sentence::new(on_both_sides(runs[0], ops[0]), speeds(ops, names).unwrap_or_default())
     }
 }
 
@@ -226,21 +225,15 @@ pub(super) fn latency(op: &Op) -> Span {
     timing::duration(op).unwrap_or(Span::ZERO)
 }
 
-pub(super) fn speeds(runs: Runs<'_>, ops: [&Op; 2], names: &[Side; 2]) -> Option<String> {
+pub(super) fn speeds(ops: [&Op; 2], names: &[Side; 2]) -> Option<String> {
     let [one, other] = ops.map(|op| text::rounded(latency(op)));
-    let late = match [0, 1].map(|side| runs[side].has_late_retry(ops[side])) {
-        [false, false] => String::new(),
-        [true, true] => format!("; on both sides it {LATE_RETRY}"),
-        [_, is_right] => format!("; with {} it {LATE_RETRY}", names[usize::from(is_right)]),
-    };
     let [left, right] = names;
-    (one != other).then(|| {
-        format!("The {} takes {one} with {left}, and {other} with {right}{late}.", ops[0].kind.name())
-    })
+    (one != other)
+        .then(|| format!("The {} takes {one} with {left}, and {other} with {right}.", ops[0].kind.name()))
 }
 
-pub(super) fn same(runs: Runs<'_>, slowest: Option<[&Op; 2]>, names: &[Side; 2]) -> Sentence {
-    match slowest.and_then(|ops| speeds(runs, ops, names)) {
+pub(super) fn same(slowest: Option<[&Op; 2]>, names: &[Side; 2]) -> Sentence {
+    match slowest.and_then(|ops| speeds(ops, names)) {
         Some(speeds) => Sentence::new("The same answers to these steps, at another speed.", speeds),
         None => Sentence::new(
             "No difference for clients in these steps.",

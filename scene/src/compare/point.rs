@@ -92,7 +92,7 @@ impl Point {
         let counts = counted
             .filter(|counted| !counted.is_filler(runs[0], extent))
             .map(|counted| if stop == last { sentence.clone() } else { counted.sentence(&names, &[]) });
-        let has_speeds = |ops| evidence.alarm().is_none() && speeds(runs, ops, &names).is_some();
+        let has_speeds = |ops| evidence.alarm().is_none() && speeds(ops, &names).is_some();
         let shows = if differs {
             Difference::Outcome
         } else if counts.is_some() || stops[stop].ops(runs).is_some_and(has_speeds) {
@@ -197,7 +197,7 @@ impl<'a> Evidence<'a> {
         } else {
             let gap = |ops: &[&Op; 2]| latency(ops[0]).as_micros().abs_diff(latency(ops[1]).as_micros());
             let slowest = self.requests().max_by_key(|(_, ops)| gap(ops));
-            (slowest.map_or(last, |(at, _)| at), same(runs, slowest.map(|(_, ops)| ops), names), false)
+            (slowest.map_or(last, |(at, _)| at), same(slowest.map(|(_, ops)| ops), names), false)
         };
         Finding { stop, sentence, differs }
     }

@@ -67,6 +67,19 @@ pub(crate) fn has_failed(view: &View<'_>, op: &Op) -> bool {
     op.end_by(view.position).is_some_and(|end| end.outcome != OpOutcome::Ok)
 }
 
+/// Whether the node that a request's client asked has discarded it by the view's position, after a pause.
+pub(crate) fn has_expired(view: &View<'_>, op: &Op) -> bool {
+    let trace = view.trace();
+    let mut resumes =
+        trace.acts().filter(|(at, event)| *at > op.start_at && event.act() == Some(&Act::Resume(op.via)));
+    // A resumed node works through its queue at once.
+    resumes.any(|(position, resume)| {
+        let mut queued =
+            trace.events_between(position, view.position).iter().take_while(|event| event.at == resume.at);
+        queued.any(|event| event.what == What::Expired(op.via, op.request))
+    })
+}
+
 /// Whether a successful request could be mistaken for a current one. A write could once a successful write supersedes it. A get
 /// could once the node that it asked has gone down, its quorum is lost, or a write has succeeded since it began that its answer lacks.
 pub(crate) fn is_old_answer(view: &View<'_>, op: &Op) -> bool {

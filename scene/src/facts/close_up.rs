@@ -7,7 +7,7 @@ use crate::View;
 use ringside_core::{NodeId, RequestId, Time};
 use ringside_sim::lesson::Spot;
 use ringside_sim::recording::LoadPeriod;
-use ringside_sim::{MessageId, Op, Recording, Trace};
+use ringside_sim::{MessageId, Op, Recording, Trace, Workload};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The requests that a close-up shows, and where it ends.
@@ -85,16 +85,19 @@ impl CloseUp {
     }
 }
 
-/// Numbers the clients of workloads in the order of their first requests. No number is given that a scenario's own client has.
+/// Names the clients of workloads by their numbers. If a scenario's own client or an earlier one has that name, the next free
+/// number is given.
 fn short_names(trace: &Trace, end: u64) -> BTreeMap<String, String> {
     let begun = trace.requests().iter().take_while(|op| op.start_at <= end);
     let mut taken = BTreeSet::new();
-    taken.extend(begun.clone().filter(|op| !op.is_of_workload()).map(|op| &op.client));
-    let mut unused = (1_u64..).map(|number| format!("client {number}")).filter(|name| !taken.contains(name));
+    taken.extend(begun.clone().filter(|op| !op.is_of_workload()).map(|op| op.client.clone()));
     let mut names = BTreeMap::new();
     for op in begun.filter(|op| op.is_of_workload()) {
         if !names.contains_key(&op.client) {
-            names.extend(unused.next().map(|name| (op.client.clone(), name)));
+            let own = Workload::client_number(&op.client).unwrap_or(1);
+            let free =
+                (own..).map(|number| format!("client {number}")).find(|name| taken.insert(name.clone()));
+            names.extend(free.map(|name| (op.client.clone(), name)));
         }
     }
     names

@@ -17,8 +17,6 @@ pub(crate) struct Lag {
     pub(crate) awaited: Option<Awaited>,
     /// Whether a member was slow when the request ended.
     pub(crate) has_slow_node: bool,
-    /// See [`Recording::has_late_retry`](ringside_sim::Recording::has_late_retry).
-    pub(crate) has_late_retry: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -31,7 +29,7 @@ pub(crate) enum Awaited {
     SlowHub(NodeId),
     /// This node's response completed the quorum.
     Node(NodeId),
-    /// The coordinator gave up on a replica, and the response of its fallback completed the quorum.
+    /// The coordinator gave up on a replica, and the response of its fallback, or of a further replica, completed the quorum.
     Silent { replica: NodeId, fallback: NodeId },
 }
 
@@ -45,7 +43,6 @@ impl Lag {
             coordinator: op.coordinator?.0,
             awaited: awaited(&View { position: end.position, ..*view }, op, &slow),
             has_slow_node: !slow.is_empty(),
-            has_late_retry: view.recording.has_late_retry(op),
         })
     }
 
@@ -78,9 +75,25 @@ fn awaited(view: &View<'_>, op: &Op, slow: &[NodeId]) -> Option<Awaited> {
         return Some(Awaited::Silent { replica: slot.node, fallback: response.from });
     }
     let counted = &op.end.as_ref()?.replies;
+    if let Some(replica) = replaced_when_silent(trace, op, response.from) {
+        return hub.or(Some(Awaited::Silent { replica, fallback: response.from }));
+    }
     let spared: Vec<NodeId> = slots.iter().map(|slot| slot.node).filter(|node| slow.contains(node)).collect();
     let is_spared = !spared.is_empty() && !slow.iter().any(|node| counted.contains(node));
     hub.or(Some(if is_spared { Awaited::NotSlow(spared) } else { Awaited::Node(response.from) }))
+}
+
+/// If a timer made a get ask a `further` replica: the first one that it had asked before, and whose reply has not counted.
+fn replaced_when_silent(trace: &Trace, get: &Op, further: NodeId) -> Option<NodeId> {
+    let reads =
+        || get.sent.iter().map(|id| trace.message(*id)).filter(|it| it.envelope.message.kind() == Kind::Read);
+    let retry = reads().find(|read| read.envelope.to == further)?.sent_at;
+    let is_timed = !get.kind.is_write() && matches!(trace.event(retry)?.what, What::Woke(..));
+    let counted = &get.end.as_ref().filter(|_| is_timed)?.replies;
+    reads()
+        .take_while(|read| read.sent_at < retry)
+        .map(|read| read.envelope.to)
+        .find(|node| !counted.contains(node))
 }
 
 /// The members that are slow at a position.

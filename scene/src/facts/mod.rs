@@ -110,9 +110,10 @@ pub(crate) fn request_of(trace: &Trace, event: &Event) -> Option<RequestId> {
     let request = match event.what {
         What::Delivered(id) | What::Waits(id) | What::Lost(id, _) => of_message(id),
         What::Act { ref act, .. } if let Act::ToMessage { message, .. } = **act => of_message(message),
-        What::Woke(_, Wake::TimeLimit(request) | Wake::HalfTime(request))
+        What::Woke(_, Wake::TimeLimit(request) | Wake::HalfTime(request) | Wake::SlowRead(request))
         | What::GaveUp(request)
         | What::Asked(_, request)
+        | What::Expired(_, request)
         | What::Took(_, request) => Some(request),
         What::Act { request, .. } => request,
         What::Woke(..) => None,

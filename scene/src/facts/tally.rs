@@ -135,7 +135,7 @@ impl Tally {
         Some(match traffic.asks.last()?.fate?.lost? {
             Loss::Down => Mishap::Down,
             Loss::Cut => Mishap::CutOff,
-            Loss::Chance | Loss::Dropped | Loss::Corrupted => Mishap::Lost,
+            Loss::Chance | Loss::Dropped | Loss::Corrupted | Loss::Expired => Mishap::Lost,
         })
     }
 

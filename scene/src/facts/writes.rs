@@ -2,9 +2,9 @@
 
 use crate::View;
 use ringside_core::version::Rules;
-use ringside_core::{Key, NodeId, Siblings, Time};
+use ringside_core::{Key, NodeId, Siblings};
 use ringside_sim::check::{Lineage, WriteOrder};
-use ringside_sim::{Op, Recording, Snapshot, Trace};
+use ringside_sim::{Op, Recording, Snapshot, Timestamp, Trace};
 
 /// A put or delete that has made a version.
 #[derive(Clone, Debug)]
@@ -12,7 +12,7 @@ pub(crate) struct Write<'a> {
     pub(crate) op: &'a Op,
     pub(crate) fate: Fate,
     /// The write's timestamp; `None` unless versions are last-write-wins.
-    pub(crate) timestamp: Option<Time>,
+    pub(crate) timestamp: Option<Timestamp>,
     /// Whether the write violates `no-lost-writes`.
     pub(crate) is_lost: bool,
     pub(crate) held_by: Vec<NodeId>,

@@ -115,12 +115,8 @@ pub(super) fn framed(
 ) -> (Vec<Mark>, Size) {
     let shows_count = shown.draws_traffic();
     let has_room = extent.is_some() || size.height >= Pair::SIZE.height && !is_narrow(size);
-    let has_late_retry = pair
-        .scenes()
-        .iter()
-        .any(|Scene { view, .. }| view.op().is_some_and(|op| view.recording.has_late_retry(op)));
-    let lacks_durations = pair.compares_durations
-        && ([StageView::RING, StageView::DATACENTERS].contains(&shown) || has_late_retry);
+    let lacks_durations =
+        pair.compares_durations && [StageView::RING, StageView::DATACENTERS].contains(&shown);
     let needs_sentence = pair.is_count && shows_count || lacks_durations || pair.tells_loss;
     let sentence = (needs_sentence && has_room && caption.is_empty()).then(|| pair.caption(shown).whole());
     let is_untold =

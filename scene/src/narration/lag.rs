@@ -1,7 +1,6 @@
 //! Sentences about the duration of a request.
 
 use super::text;
-use super::traffic::LATE_RETRY;
 use crate::View;
 use crate::facts::lag::{Awaited, Lag};
 
@@ -10,9 +9,6 @@ impl Lag {
     pub(crate) fn sentence(&self, view: &View<'_>) -> String {
         let took = text::rounded(self.took);
         let coordinator = view.name(self.coordinator);
-        if self.has_late_retry {
-            return format!("It took {took}: {coordinator} {LATE_RETRY}.");
-        }
         let cause = match &self.awaited {
             None => return format!("It took {took}."),
             Some(Awaited::Nobody) => format!("the copy of the coordinator {coordinator} was enough"),

@@ -89,9 +89,9 @@ fn other_request(view: &View<'_>, event: &Event) -> String {
         What::Delivered(id) | What::Waits(id) | What::Lost(id, _) => {
             view.trace().message(*id).envelope.message.request()
         }
-        What::Woke(_, Wake::TimeLimit(request) | Wake::HalfTime(request)) | What::GaveUp(request) => {
-            Some(*request)
-        }
+        What::Woke(_, Wake::TimeLimit(request) | Wake::HalfTime(request) | Wake::SlowRead(request))
+        | What::GaveUp(request)
+        | What::Expired(_, request) => Some(*request),
         What::Act { .. } | What::Asked(..) | What::Took(..) | What::Woke(..) => None,
     };
     match (request.and_then(|request| view.trace().op(request)), view.op()) {
@@ -154,43 +154,46 @@ fn of(view: &View<'_>, event: &Event) -> Sentence {
         }
         What::Waits(id) => messages::waits(view, view.trace().message(*id)),
         What::Took(node, request) => requests::took(view, event, *node, *request),
+        What::Expired(node, request) => requests::expired(view, *node, *request),
         What::Lost(id, loss) => messages::lost(view, view.trace().message(*id), *loss),
-        What::Woke(node, Wake::TimeLimit(request) | Wake::HalfTime(request))
-            if let Some(words) = probes::unanswered(view, event, *node, *request) =>
+        What::Woke(node, wake) => woke(view, event, *node, *wake),
+        What::GaveUp(request) => requests::gave_up(view, *request),
+    }
+}
+
+/// The sentences for a timer that has fired.
+fn woke(view: &View<'_>, event: &Event, node: NodeId, wake: Wake) -> Sentence {
+    let with_beliefs = |words: Sentence| words.and(&beliefs::changed(view, event, node));
+    let get = |request| view.trace().op(request).filter(|op| !op.kind.is_write());
+    match wake {
+        Wake::TimeLimit(request) | Wake::HalfTime(request)
+            if let Some(words) = probes::unanswered(view, event, node, request) =>
         {
-            words.and(&beliefs::changed(view, event, *node))
+            with_beliefs(words)
         }
-        What::Woke(node, Wake::TimeLimit(request)) => {
-            let words = requests::timeout(view, event, *node, *request)
-                .and(&handoff::kept_by_coordinator(view, event, *node, *request));
-            words.and(&beliefs::changed(view, event, *node))
+        Wake::TimeLimit(request) => with_beliefs(
+            requests::timeout(view, event, node, request)
+                .and(&handoff::kept_by_coordinator(view, event, node, request)),
+        ),
+        Wake::Gossip => with_beliefs(beliefs::round(view, event, node)),
+        Wake::HalfTime(request) => with_beliefs(match get(request) {
+            Some(get) => requests::further_read(view, event, node, get, requests::HALF_TIME),
+            None => handoff::half_timeout(view, event, node, request),
+        }),
+        Wake::SlowRead(request) => {
+            let retry = |get| requests::further_read(view, event, node, get, requests::SLOW_READ);
+            with_beliefs(get(request).map(retry).unwrap_or_default())
         }
-        What::Woke(node, Wake::Gossip) => {
-            let words = beliefs::round(view, event, *node);
-            words.and(&beliefs::changed(view, event, *node))
-        }
-        What::Woke(node, Wake::HalfTime(request)) => {
-            let words = match view.trace().op(*request).filter(|op| !op.kind.is_write()) {
-                Some(get) => requests::half_timeout(view, event, *node, get),
-                None => handoff::half_timeout(view, event, *node, *request),
-            };
-            words.and(&beliefs::changed(view, event, *node))
-        }
-        What::Woke(node, Wake::Handoff(owner)) => handoff::sends(view, event, *node, *owner),
-        What::Woke(node, Wake::HintExpiry) => handoff::expires(view, event, *node),
-        What::Woke(node, Wake::Transfer) => {
-            let lead = format!("{} retries streaming keys to their new owners.", view.name(*node));
+        Wake::Handoff(owner) => handoff::sends(view, event, node, owner),
+        Wake::HintExpiry => handoff::expires(view, event, node),
+        Wake::Transfer => {
+            let lead = format!("{} retries streaming keys to their new owners.", view.name(node));
             Sentence { lead, rest: "A reply has timed out.".to_owned() }
         }
-        What::Woke(node, Wake::Silence) => beliefs::silence(view, event, *node),
-        What::Woke(node, Wake::Unanswered(by)) => beliefs::unanswered(view, event, *node, *by),
-        What::Woke(node, Wake::Collection) => {
-            tombstones::due(view, event, *node).and(&beliefs::changed(view, event, *node))
-        }
-        What::Woke(node, Wake::AntiEntropy) => {
-            exchanges::due(view, event, *node).and(&beliefs::changed(view, event, *node))
-        }
-        What::GaveUp(request) => requests::gave_up(view, *request),
+        Wake::Silence => beliefs::silence(view, event, node),
+        Wake::Unanswered(by) => beliefs::unanswered(view, event, node, by),
+        Wake::Collection => with_beliefs(tombstones::due(view, event, node)),
+        Wake::AntiEntropy => with_beliefs(exchanges::due(view, event, node)),
     }
 }
 

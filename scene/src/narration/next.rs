@@ -94,6 +94,7 @@ pub(crate) fn timer(view: &View<'_>, wake: Wake) -> String {
         Wake::HalfTime(request) if view.trace().op(request).is_some_and(|op| !op.kind.is_write()) => {
             format!("a further read for {}", of(request))
         }
+        Wake::SlowRead(request) => format!("a speculative retry of {}", of(request)),
         Wake::HalfTime(request) => format!("half the timeout of {}", of(request)),
         Wake::TimeLimit(request) => format!("the timeout of {}", of(request)),
         Wake::Gossip => "gossip round".to_owned(),
@@ -147,7 +148,11 @@ mod tests {
                         there && first.is_some_and(|first| first.due == Some(event.at))
                     }
                     What::Woke(..) => next.sure.iter().any(told),
-                    What::Act { .. } | What::Asked(..) | What::Took(..) | What::GaveUp(_) => true,
+                    What::Act { .. }
+                    | What::Asked(..)
+                    | What::Took(..)
+                    | What::Expired(..)
+                    | What::GaveUp(_) => true,
                 };
                 assert!(predicted, "{name}, {position}: {event:?} was not in {next:?}");
             }

@@ -75,7 +75,7 @@ impl Topic {
     /// The primary topic of an event.
     fn of(trace: &Trace, event: &Event) -> Self {
         match &event.what {
-            What::Asked(..) | What::Took(..) | What::GaveUp(_) => Self::Requests,
+            What::Asked(..) | What::Took(..) | What::Expired(..) | What::GaveUp(_) => Self::Requests,
             What::Act { act, .. } if let Act::Operation(_) = &**act => Self::Requests,
             What::Act { act, .. }
                 if let Act::Join(_)
@@ -93,6 +93,7 @@ impl Topic {
             }
             What::Woke(_, wake) => match wake {
                 Wake::TimeLimit(_) => Self::Requests,
+                Wake::SlowRead(_) => Self::Reads,
                 Wake::HalfTime(request) if trace.op(*request).is_some_and(|op| !op.kind.is_write()) => {
                     Self::Reads
                 }
@@ -153,7 +154,7 @@ fn concerns(trace: &Trace, event: &Event, node: NodeId) -> bool {
             let envelope = &trace.message(*id).envelope;
             envelope.from == node || envelope.to == node
         }
-        What::Took(at, _) | What::Woke(at, _) => *at == node,
+        What::Took(at, _) | What::Expired(at, _) | What::Woke(at, _) => *at == node,
         What::GaveUp(request) => via(request),
     }
 }
@@ -171,8 +172,11 @@ fn is_about(trace: &Trace, event: &Event, key: &Key) -> bool {
             message.request().is_some_and(asks) || carries(message, key)
         }
         What::Took(_, request)
+        | What::Expired(_, request)
         | What::GaveUp(request)
-        | What::Woke(_, Wake::HalfTime(request) | Wake::TimeLimit(request)) => asks(*request),
+        | What::Woke(_, Wake::HalfTime(request) | Wake::SlowRead(request) | Wake::TimeLimit(request)) => {
+            asks(*request)
+        }
         What::Woke(..) => false,
     };
     itself || event.notes.iter().any(|note| names(note, key))

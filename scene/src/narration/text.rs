@@ -10,7 +10,7 @@ use ringside_core::{Content, Dot, Exchange, Kind, Level, NodeId, Pulse, Siblings
 use ringside_sim::check::words;
 use ringside_sim::trace::OpKind;
 use ringside_sim::vocabulary::level_name;
-use ringside_sim::{Claim, Delay, Op, Preset, Ratio, Recording, Trace, plural};
+use ringside_sim::{Claim, Delay, Op, Preset, Ratio, Recording, Timestamp, Trace, plural};
 
 /// Units of time, in microseconds.
 const SECOND: u64 = 1_000_000;
@@ -411,23 +411,30 @@ pub(crate) fn timestamp(recording: &Recording, write: &Op) -> Option<String> {
     const NEAR: usize = 32;
     let order = recording.write_order();
     let ops = recording.trace().ops();
-    let own = order.timestamp(write)?.as_micros();
+    let Timestamp(signed) = order.timestamp(write)?;
+    let own = signed.unsigned_abs();
+    let sign = if signed < 0 { "−" } else { "" };
     let at = usize::try_from(write.request.0).ok()?;
     let near = ops
         .range(at.saturating_sub(NEAR)..(at + NEAR).min(ops.len()))
         .iter()
         .filter(|op| op.key == write.key);
-    let others = near.filter_map(|op| Some(order.timestamp(op)?.as_micros())).filter(|other| *other != own);
+    let others = near.filter_map(|op| order.timestamp(op)).filter(|other| (other.0 < 0) == (signed < 0));
+    let others = others.map(|other| other.0.unsigned_abs()).filter(|other| *other != own);
     let is_enough = |unit: &u64| others.clone().all(|other| other / unit != own / unit);
     let coarse = [MINUTE, SECOND].into_iter().filter(|_| own >= MINUTE);
-    let unit = coarse.chain([1_000, 100, 10]).find(is_enough).unwrap_or(1);
+    let unit = coarse
+        .chain([1_000, 100, 10])
+        .filter(|unit| signed >= 0 || own >= *unit)
+        .find(is_enough)
+        .unwrap_or(1);
     let micros = own / unit * unit;
     if unit >= 1_000 || micros < 1_000_000 {
-        return Some(Time::from_micros(micros).to_string());
+        return Some(format!("{sign}{}", Time::from_micros(micros)));
     }
     // `Time` prints 1 s and more without fractions of a millisecond, so a finer timestamp is written in milliseconds.
     let millis = format!("{}.{:03}", micros / 1_000, micros % 1_000);
-    Some(format!("{} ms", millis.trim_end_matches('0').trim_end_matches('.')))
+    Some(format!("{sign}{} ms", millis.trim_end_matches('0').trim_end_matches('.')))
 }
 
 /// The consistency level that a request sets for itself, such as `W = one`; `None` if it uses the cluster's level.

@@ -11,9 +11,6 @@ use crate::facts::toll::{MEDIAN, TAIL, Toll};
 use ringside_sim::traffic::{Counts, Losses, Requests, SplitBrain};
 use ringside_sim::{Recording, Setup, Snapshot};
 
-/// Why a get of the `cassandra` preset is slower than in that store; see [`Recording::has_late_retry`].
-pub(crate) const LATE_RETRY: &str = "waited half the timeout to retry, which Cassandra does sooner";
-
 /// Everything that is counted up to a snapshot of a run: the outcomes, each kind of harm and the latencies.
 #[must_use]
 pub fn sentences(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
@@ -117,9 +114,7 @@ fn split_brain(SplitBrain { keys, healed, siblings, overwritten, .. }: SplitBrai
 }
 
 fn latencies(Toll { traffic, .. }: &Toll) -> Vec<String> {
-    let late = traffic.late_retries();
-    let late = (late > 0).then(|| format!("{} {LATE_RETRY}.", counted(late, "get")));
-    [latency("puts", traffic.puts()), latency("gets", traffic.gets()), late].into_iter().flatten().collect()
+    [latency("puts", traffic.puts()), latency("gets", traffic.gets())].into_iter().flatten().collect()
 }
 
 fn latency(kind: &str, requests: &Requests) -> Option<String> {

@@ -34,6 +34,7 @@ impl Opening {
             id: recording.next_op_id(),
             client: Race::READER.to_owned(),
             via: recording.snapshot(put.start_at).owners(&put.key).pop()?,
+            chooses_node: false,
             key: put.key.clone(),
             kind: OperationKind::Get,
         };

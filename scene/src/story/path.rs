@@ -284,9 +284,7 @@ pub(crate) fn caption(view: &View<'_>, op: &Op, phase: Phase) -> Option<Sentence
         Phase::FanOut if let Some(beliefs) = Beliefs::of(view, op, node) => {
             Sentence::new(lead, format!("It {}.", beliefs.skips(view)))
         }
-        Phase::FanOut if delivery::asks_only_needed(view, op) => {
-            Sentence::new(lead, "It asks only as many replicas as it needs, the nearest first.")
-        }
+        Phase::FanOut if delivery::asks_only_needed(view, op) => Sentence::new(lead, only_needed(view)),
         Phase::FanOut
             if !delivery::has_own_copy(view.trace(), op) && delivery::fan_out(view, op) == replicas =>
         {
@@ -313,6 +311,16 @@ pub(crate) fn caption(view: &View<'_>, op: &Op, phase: Phase) -> Option<Sentence
             Sentence::new(lead, "The coordinator compares all replies, and sends the newest version back.")
         }
     })
+}
+
+/// Which replicas a get asks that does not ask all.
+fn only_needed(view: &View<'_>) -> String {
+    let order = if view.snapshot.config.times_reads() {
+        "and prefers near and fast ones"
+    } else {
+        "the nearest first"
+    };
+    format!("It asks only as many replicas as it needs, {order}.")
 }
 
 fn placement(view: &View<'_>, n: usize) -> String {

@@ -192,7 +192,7 @@ impl<'a> Copies<'a> {
             What::Act { request, .. } => request
                 .and_then(|request| self.evidence.trace.op(request))
                 .map_or(NodeId::default(), |op| op.via),
-            What::Waits(_) | What::Lost(..) | What::GaveUp(_) => return,
+            What::Waits(_) | What::Lost(..) | What::GaveUp(_) | What::Expired(..) => return,
         };
         let acted = self.evidence.trace.reporters(position);
         for (index, note) in event.notes.iter().enumerate() {

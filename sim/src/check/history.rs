@@ -6,7 +6,6 @@
 
 use super::Evidence;
 use super::noted::notes_until;
-use super::timestamps::Clocks;
 use crate::history::causality::{WriteId, Writes};
 use crate::history::trace::{Op, OpEnd, OpKind, Trace};
 use crate::model::references::OpOutcome;
@@ -24,8 +23,6 @@ pub(super) struct History<'a> {
     /// The operations that had begun, in the order of invocation.
     pub(super) ops: Vec<&'a Op>,
     pub(super) trace: &'a Trace,
-    /// The nodes' wall clocks, which give writes their timestamps. Empty unless versioning is last-write-wins.
-    pub(super) clocks: Clocks,
     /// Whether a get asks only as many replicas as it needs, rather than all. Only [`History::new`] sets this field; it affects
     /// the explanation of a violation, not the verdict.
     pub(super) reads_only_needed: bool,
@@ -117,12 +114,7 @@ impl<'a> History<'a> {
                 collected.entry(key).or_default().entry(delete.request).or_insert((at, delete));
             }
         }
-        let clocks = if setup.config.versions == Versions::LastWriteWins {
-            Clocks::of(trace)
-        } else {
-            Clocks::default()
-        };
-        Self { setup, position, ops: Vec::new(), trace, clocks, reads_only_needed: false, collected }
+        Self { setup, position, ops: Vec::new(), trace, reads_only_needed: false, collected }
     }
 
     /// The end of an operation, if it had ended by this history's position.
@@ -228,8 +220,7 @@ impl<'a> History<'a> {
 
     /// Whether, under last-write-wins, `write` outranks `over` by timestamp and is not superseded by `over`.
     fn wins(&self, write: &Op, over: &Op) -> bool {
-        self.clocks.rank(self.trace, write) > self.clocks.rank(self.trace, over)
-            && !self.supersedes(over, write)
+        write.rank() > over.rank() && !self.supersedes(over, write)
     }
 
     /// Whether a replica that has `earlier` drops it for `later`: by superseding it or, under last-write-wins, by its timestamp.

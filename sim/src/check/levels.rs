@@ -43,6 +43,18 @@ pub(super) fn read_a_write_at_any(evidence: Evidence<'_>, settings: &Settings<'_
     by_key(evidence, settings).values().any(|key| !key.gets.is_empty() && key.writes.contains(&any))
 }
 
+/// If a client has sent requests for one key through two datacenters, a clause for the report that says so. If `key` is given, only
+/// that key counts.
+pub(super) fn moved_client(evidence: Evidence<'_>, key: Option<&Key>) -> Option<String> {
+    let requests = evidence.trace.requests().iter().take_while(|op| op.start_at <= evidence.position);
+    let mut homes = BTreeMap::new();
+    requests.filter(|op| key.is_none_or(|key| op.key == *key)).find_map(|op| {
+        let datacenter = evidence.setup.centre(op.via)?;
+        let home = *homes.entry((&op.client, &op.key)).or_insert(datacenter);
+        (home != datacenter).then(|| format!("{} went from {home} to {datacenter}", op.client))
+    })
+}
+
 fn by_key<'a>(evidence: Evidence<'a>, settings: &Settings<'_>) -> BTreeMap<&'a Key, Levels> {
     let mut keys: BTreeMap<&Key, Levels> = BTreeMap::new();
     for op in evidence.trace.ops().iter().take_while(|op| op.start_at <= evidence.position) {

@@ -6,7 +6,8 @@ use super::no_lost_writes;
 use crate::history::snapshot::Snapshot;
 use crate::history::trace::Op;
 use crate::recording::Recording;
-use ringside_core::{Dot, Key, Time};
+use crate::support::clock::Timestamp;
+use ringside_core::Key;
 
 /// The writes of one key up to a position, with the checkers' rules for which of them a get missed and which are lost.
 #[derive(Debug)]
@@ -59,24 +60,14 @@ impl WriteOrder<'_> {
 
     /// The timestamp of a write; `None` unless versioning is last-write-wins.
     #[must_use]
-    pub fn timestamp(&self, write: &Op) -> Option<Time> {
-        self.rank(write).map(|(stamp, _)| stamp)
-    }
-
-    /// By how many µs the clock that stamped a write was ahead; negative if it was behind. `None` unless the write has a timestamp.
-    #[must_use]
-    pub fn skew(&self, write: &Op) -> Option<i64> {
-        self.0.is_last_write_wins().then(|| self.0.clocks.skew(self.0.trace, write))?
+    pub fn timestamp(&self, write: &Op) -> Option<Timestamp> {
+        write.stamp.as_ref().map(|stamp| stamp.timestamp)
     }
 
     /// Whether versioning is last-write-wins and a replica that receives both writes keeps `one`.
     #[must_use]
     pub fn outranks(&self, one: &Op, other: &Op) -> bool {
-        self.rank(one) > self.rank(other)
-    }
-
-    fn rank(&self, write: &Op) -> Option<(Time, Dot)> {
-        self.0.is_last_write_wins().then(|| self.0.clocks.rank(self.0.trace, write))?
+        one.rank() > other.rank()
     }
 }
 

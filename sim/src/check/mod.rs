@@ -28,7 +28,6 @@ mod reason;
 mod register;
 mod remembered;
 mod repeated;
-mod retries;
 mod ring_agreement;
 mod settings;
 mod staleness;
@@ -48,7 +47,6 @@ pub use breaches::{Breach, BreachSearch, Judged, breaches};
 pub use lineage::{Lineage, WriteOrder};
 pub(crate) use settings::loses_disk;
 pub use settings::lost_disks;
-pub(crate) use timestamps::Clocks;
 pub(crate) use verdict::{Cause, cause, is_violated, last_get_shows, needs_messages};
 
 use crate::check::guarantee::Guarantee;

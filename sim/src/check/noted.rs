@@ -30,7 +30,7 @@ fn node(trace: &Trace, event: &Event) -> NodeId {
     match &event.what {
         What::Delivered(id) | What::Waits(id) | What::Lost(id, _) => trace.message(*id).envelope.to,
         What::Asked(via, _) => *via,
-        What::Woke(node, _) | What::Took(node, _) => *node,
+        What::Woke(node, _) | What::Took(node, _) | What::Expired(node, _) => *node,
         What::Act { request: Some(request), .. } | What::GaveUp(request) => {
             trace.op(*request).map_or(NodeId::default(), |op| op.via)
         }

@@ -5,19 +5,20 @@ use super::{Evidence, Judgement, judge};
 use crate::history::causality::{WriteId, Writes};
 use crate::history::links::Links;
 use crate::history::snapshot::{NodeSnapshot, NodeState, Snapshot};
-use crate::history::trace::{Event, HintFact, HintRecord, Op, OpEnd, OpKind, Origin, Trace, What};
+use crate::history::trace::{Event, HintFact, HintRecord, Op, OpEnd, OpKind, Origin, Stamp, Trace, What};
 use crate::model::act::Act;
 use crate::model::claim::Claim;
 use crate::model::references::OpOutcome;
 use crate::model::setup::Setup;
 use crate::model::vocabulary::ConfigChange;
+use crate::support::clock::Timestamp;
 use crate::support::growing::Slice;
 use ringside_core::node::hints::Hints;
 use ringside_core::node::store::Store;
 use ringside_core::node::transfer::Owed;
 use ringside_core::{
     Actor, Config, Content, Context, Disk, Dot, Key, Members, NodeId, Note, Plan, RequestId, Siblings, Span,
-    Time, Value, VersionVector, Write,
+    Time, Value, VersionVector, Versions, Write,
 };
 use std::sync::Arc;
 
@@ -76,6 +77,7 @@ impl Story {
             key: Key::new("cart"),
             dot: kind.is_write().then_some((dot, 0)),
             write: kind.is_write().then_some(WriteId { actor: dot.actor, number: dot.counter }),
+            stamp: None,
             kind,
             level: None,
             via,
@@ -229,6 +231,18 @@ impl Story {
         self.trace.records().acts.sort_unstable();
     }
 
+    /// The timestamp that a node gives at a position, after the skews that the story has so far.
+    fn stamp(&self, node: NodeId, position: u64) -> Option<Box<Stamp>> {
+        let skew = |(_, event): (u64, &Event)| match event.act() {
+            Some(Act::Skew { node: skewed, by }) if *skewed == node => *by,
+            Some(_) | None => 0,
+        };
+        let skew: i64 = self.trace.acts().take_while(|(at, _)| *at < position).map(skew).sum();
+        let timestamp = Timestamp(skew.saturating_add_unsigned(position * 1_000));
+        let is_stamped = self.setup.config.versions == Versions::LastWriteWins;
+        is_stamped.then(|| Box::new(Stamp { timestamp, node, position, skew }))
+    }
+
     /// Disks are synced at this interval.
     pub(super) const fn sync(&mut self, every: Span) {
         self.setup.sync = Some(every);
@@ -325,6 +339,7 @@ impl OpBuilder<'_> {
         });
         self.story.event(end);
         let via = self.op().via;
+        self.op().stamp = dot.and_then(|_| self.story.stamp(via, start));
         let Config { n, r, w, .. } = self.story.setup.config;
         let need = if dot.is_some() { w } else { r };
         let others = self.story.setup.nodes().filter(|node| *node != via);

@@ -97,6 +97,7 @@ impl<'a> Run<'a> {
             Threat::DisjointReads => {
                 when(settings.counts_alone_decide() || !levels::gets_overlap(evidence, settings), risk.reason)
             }
+            Threat::MovedClient => levels::moved_client(evidence, key),
             Threat::HintAck => when(levels::read_a_write_at_any(evidence, settings), risk.reason),
             Threat::PurgedCounter => {
                 when(property != Claim::Convergence || any_tombstone_collected(evidence), risk.reason)

@@ -41,7 +41,6 @@ pub struct Traffic {
     gets: Requests,
     unknown_puts: usize,
     sibling_gets: usize,
-    late_retries: usize,
     /// For each fresh get that followed an acknowledged write of its key, the time from the last such ack to its start.
     fresh_gaps: Sorted,
     stale_gaps: Sorted,
@@ -147,12 +146,6 @@ impl Traffic {
         self.sibling_gets
     }
 
-    /// How many gets have succeeded only after a [late retry](Recording::has_late_retry).
-    #[must_use]
-    pub const fn late_retries(&self) -> usize {
-        self.late_retries
-    }
-
     /// How long after the last acknowledged write of its key each fresh get began, in µs, ascending. Gets without such a write
     /// are left out.
     #[must_use]
@@ -175,7 +168,6 @@ impl Traffic {
         for ended in ledger.between(self.position, position) {
             if let Some(op) = trace.op(ended.request).filter(|op| op.start_at > self.since) {
                 self.count(op, ended);
-                self.late_retries += usize::from(recording.has_late_retry(op));
             }
         }
         self.puts.merge();

@@ -79,6 +79,7 @@ impl Race {
                 id: id.to_owned(),
                 client: client.to_owned(),
                 via,
+                chooses_node: false,
                 key: Key::new("cart"),
                 kind,
             })
@@ -292,7 +293,14 @@ mod tests {
             let race = Race::worst_on(setup, &setup.config, &ring.preference(&key, 5)).unwrap();
             assert_eq!(race.is_stale(), r + 2 <= 5);
             let (id, client, via) = ("get".to_owned(), Race::READER.to_owned(), race.order()[4]);
-            let get = Act::Operation(Operation { id, client, via, key, kind: OperationKind::Get });
+            let get = Act::Operation(Operation {
+                id,
+                client,
+                via,
+                chooses_node: false,
+                key,
+                kind: OperationKind::Get,
+            });
             let steps = vec![Step { when: When::At(Time::ZERO), act: get, say: None }];
             let mut run = Recording::open(file.edited(|scenario| scenario.steps = steps), Vec::new());
             run.run_to_end();

@@ -102,7 +102,8 @@ fn operation(item: &Item<'_>, known: &Scope<'_>, id: &str) -> Read<Operation> {
         Some(item) => kind.at(level(&item)?),
         None => kind,
     };
-    Ok(Operation { id: id.to_owned(), client: client.to_owned(), via, key, kind })
+    let chooses_node = table.get("via").is_none();
+    Ok(Operation { id: id.to_owned(), client: client.to_owned(), via, chooses_node, key, kind })
 }
 
 /// Reads a key of the store.

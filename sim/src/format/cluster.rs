@@ -5,6 +5,7 @@ use super::{schema, topology};
 use crate::model::preset::Store;
 use crate::model::setup::Setup;
 use crate::model::vocabulary::{self, ConfigChange, FIXED_SETTINGS, names};
+use crate::model::workload::ClientRouting;
 use crate::support::spelling::ScenarioError;
 use crate::support::spelling::aliases::RING_SIZE;
 use crate::support::spelling::read::{Item, Read, Table};
@@ -28,6 +29,7 @@ pub(super) fn cluster(
     let preset = table.as_ref().and_then(|table| table.get("preset"));
     let preset = preset.map(|item| item.choice(&Store::WORDS)).transpose()?;
     setup.config = edition.defaults(preset);
+    setup.client_routing = ClientRouting::default_for(setup.centres.len());
     let mut options = placed.map(|placed| super::ring::read(&placed, setup)).transpose()?.unwrap_or_default();
     if let Some(table) = &table {
         settings(table, preset, setup)?;

@@ -62,8 +62,11 @@ mod tests {
 
     #[test]
     fn format_2_is_format_1_with_other_defaults() {
-        let cassandra =
-            |more| format!("preset = 'cassandra', coordinator = 'any', hint_holder = 'coordinator'{more}");
+        let cassandra = |more| {
+            format!(
+                "preset = 'cassandra', coordinator = 'any', hint_holder = 'coordinator', rules = 'cassandra'{more}"
+            )
+        };
         for (second, first) in [
             ("", "coordinator = 'any'"),
             ("coordinator = 'replica'", ""),
@@ -75,7 +78,7 @@ mod tests {
                 &cassandra(", read_fanout = 'needed', read_repair = 'off'"),
             ),
             (
-                "preset = 'cassandra', coordinator = 'replica', hint_holder = 'fallback', read_fanout = 'all'",
+                "preset = 'cassandra', coordinator = 'replica', hint_holder = 'fallback', read_fanout = 'all', rules = 'dynamo'",
                 "preset = 'cassandra'",
             ),
         ] {

@@ -152,11 +152,7 @@ impl Snapshot {
     /// As [`Self::replicas`], for a node that goes by this plan, which need not be the latest.
     #[must_use]
     pub fn replicas_under(&self, plan: &Plan) -> u32 {
-        // Without gossip no membership plan spreads, so a new N applies at once.
-        let n = if self.config.gossip.is_some() { self.config.n.min(plan.replicas()) } else { self.config.n };
-        let ring = plan.ring();
-        // A datacenter may have fewer nodes than its replication factor.
-        if ring.centres().is_empty() { n } else { ring.replicas(n) }
+        replicas_under(&self.config, plan)
     }
 
     /// The replicas of a key that requests use, in the order of the preference list.
@@ -257,14 +253,17 @@ impl Snapshot {
     }
 }
 
-impl NodeSnapshot {
-    /// What its wall clock shows at `now`, the moment of the snapshot.
-    #[must_use]
-    pub fn wall(&self, now: Time) -> Time {
-        self.clock.shows(now)
-    }
+/// How many replicas of a key requests use, on a node with these settings and this plan.
+pub(crate) fn replicas_under(config: &Config, plan: &Plan) -> u32 {
+    // Without gossip no membership plan spreads, so a new N applies at once.
+    let n = if config.gossip.is_some() { config.n.min(plan.replicas()) } else { config.n };
+    let ring = plan.ring();
+    // A datacenter may have fewer nodes than its replication factor.
+    if ring.centres().is_empty() { n } else { ring.replicas(n) }
+}
 
-    /// By how many µs its wall clock is ahead at `now`; negative if it is behind. Unlike [`wall`](Self::wall), this does not stop at 0.
+impl NodeSnapshot {
+    /// By how many µs its wall clock is ahead at `now`; negative if it is behind.
     #[must_use]
     pub fn skew(&self, now: Time) -> i64 {
         self.clock.ahead(now)

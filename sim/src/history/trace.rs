@@ -15,7 +15,7 @@ pub use crate::support::growing::{Iter, Slice};
 pub use failure::Failure;
 pub use hint::{HintFact, HintRecord};
 pub use message::{Fate, Loss, MessageRecord, Travel};
-pub use op::{Op, OpEnd, OpKind, Origin};
+pub use op::{Op, OpEnd, OpKind, Origin, Stamp};
 
 use crate::history::causality::WriteId;
 use crate::model::act::{Act, Carried, Operation, OperationKind};
@@ -68,6 +68,8 @@ pub enum What {
     Woke(NodeId, Wake),
     /// A client stopped waiting, after twice the coordinator's timeout.
     GaveUp(RequestId),
+    /// A resumed node discards a request that has waited for longer than the timeout.
+    Expired(NodeId, RequestId),
 }
 
 impl Event {
@@ -194,7 +196,14 @@ impl Trace {
         } else {
             OperationKind::Get
         };
-        Operation { id: op.id.clone(), client: op.client.clone(), via: op.via, key: op.key.clone(), kind }
+        Operation {
+            id: op.id.clone(),
+            client: op.client.clone(),
+            via: op.via,
+            chooses_node: false,
+            key: op.key.clone(),
+            kind,
+        }
     }
 
     /// The operations that clients made: all but those that preload data.

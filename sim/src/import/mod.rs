@@ -37,8 +37,8 @@ use ringside_core::{Key, NodeId};
 use status::{Row, at_line};
 use tables::Tables;
 
-/// The beginning of the settings in an imported file. Clients stay in their datacenters, as Cassandra's drivers do.
-const CLUSTER: &str = "\n[cluster]\npreset = \"cassandra\"\nclient_routing = \"local\"\n";
+/// The beginning of the settings in an imported file.
+const CLUSTER: &str = "\n[cluster]\npreset = \"cassandra\"\n";
 
 /// An imported cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -103,6 +103,11 @@ impl Import {
 
     fn of(placed: &Placed, rows: &[&Row], findings: &Findings, assumptions: &[String]) -> Read<Self> {
         let mut assumptions = [&[placed.assumption()], assumptions].concat();
+        if placed.file.setup().has_local_clients() {
+            assumptions.push(
+                "Each client stays in one datacenter that has replicas, as with most drivers.".to_owned(),
+            );
+        }
         let steps = steps(rows, placed, &mut assumptions);
         let found = [&findings.summary[..], &findings.warnings].concat().join("\n");
         let about = text(&format!("{found}\n\n**Assumed:**\n{}\n", assumptions.join("\n")));

@@ -7,6 +7,7 @@ use crate::model::workload::Workload;
 use crate::support::delay::Delay;
 use crate::support::ratio::Ratio;
 use ringside_core::{Key, Kind, Level, NodeId, Value};
+use std::hash::{Hash, Hasher};
 
 use crate::model::vocabulary::ConfigChange;
 
@@ -156,7 +157,7 @@ impl Deed {
 }
 
 /// A client's operation.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Operation {
     /// Its name in the scenario, unique in a run.
     pub id: String,
@@ -164,10 +165,21 @@ pub struct Operation {
     pub client: String,
     /// The node that the client sends the request to.
     pub via: NodeId,
+    /// Whether the client chooses the node when it sends the request, as for a step without `via`. Until then, `via` is the key's
+    /// first replica on the initial ring. The trace has the node that was chosen.
+    pub chooses_node: bool,
     /// The key.
     pub key: Key,
     /// The kind of request, with its arguments.
     pub kind: OperationKind,
+}
+
+impl Hash for Operation {
+    /// Hashes the node that is asked, but not how it was chosen.
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        let Self { id, client, via, chooses_node: _, key, kind } = self;
+        (id, client, via, key, kind).hash(state);
+    }
 }
 
 /// The kinds of client request.

@@ -11,6 +11,7 @@ pub(crate) mod limits;
 pub mod look;
 pub mod preset;
 pub(crate) mod references;
+mod rules;
 pub(crate) mod scenario;
 pub mod setup;
 pub(crate) mod tune;

@@ -6,7 +6,8 @@ use crate::model::vocabulary::ConfigChange;
 use crate::support::spelling::value::MAX_SETTING;
 use ringside_core::ring::Placement;
 use ringside_core::{
-    Config, Coordination, HintHolder, Level, Quorum, ReadFanout, ReadRepair, Span, Tombstones, Versions,
+    Config, Coordination, HintHolder, Level, Quorum, ReadFanout, ReadRepair, RuleSet, Span, Tombstones,
+    Versions,
 };
 
 /// A store that has a preset.
@@ -44,7 +45,7 @@ impl Store {
     }
 
     /// A copy of `file` with this store's preset as version 2 of the file format defines it: [`Store::apply`], plus the store's
-    /// coordinator, hint holder, read fan-out and read repair.
+    /// coordinator, hint holder, read fan-out, read repair and rules.
     #[must_use]
     pub fn applied_to(self, file: &ScenarioFile) -> ScenarioFile {
         file.edited(|Scenario { setup, .. }| {
@@ -131,6 +132,7 @@ impl Store {
                 timeout: Span::from_secs(2),
                 read_fanout: ReadFanout::Needed,
                 hint_holder: HintHolder::Coordinator,
+                rules: RuleSet::Cassandra,
                 ..defaults
             },
         }

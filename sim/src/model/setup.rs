@@ -39,7 +39,7 @@ pub struct Setup {
     /// How often a node syncs its writes to disk. A crash loses those that are not synced yet. `None`, the default, syncs
     /// every write at once.
     pub sync: Option<Span>,
-    /// Which nodes the clients of workloads ask.
+    /// Which nodes the clients of workloads ask. A file that does not say has [`ClientRouting::default_for`] its datacenters.
     pub client_routing: ClientRouting,
 }
 
@@ -165,8 +165,13 @@ impl Setup {
         self.datacenter_index(node).map(|at| self.centres[at].name.as_str())
     }
 
+    /// Whether there are several datacenters, and each client stays in its own unless a step's `via` moves it.
+    pub(crate) fn has_local_clients(&self) -> bool {
+        self.centres.len() > 1 && self.client_routing == ClientRouting::Local
+    }
+
     /// The index of a node's datacenter.
-    fn datacenter_index(&self, node: NodeId) -> Option<usize> {
+    pub(crate) fn datacenter_index(&self, node: NodeId) -> Option<usize> {
         self.centres.iter().position(|centre| centre.nodes.binary_search(&node).is_ok())
     }
 

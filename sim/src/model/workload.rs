@@ -24,27 +24,33 @@ pub struct Workload {
 }
 
 /// Which nodes the clients of a workload ask. Within those, each request goes to a random member that has not crashed.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ClientRouting {
     /// The nodes of all datacenters.
-    #[default]
     Any,
-    /// The nodes of the client's own datacenter, even if all of them are down. Each datacenter has at least one client, and
-    /// an equal share of the requests.
+    /// The nodes of the client's own datacenter, even if all of them are down. Each datacenter with replicas has at least one
+    /// client, and each request comes from a random one of those datacenters.
     Local,
 }
 
 impl ClientRouting {
-    /// The datacenters that a workload's clients are assigned to in turn, as indices into [`Setup::centres`]: those that have one of the
-    /// sorted `members` when it begins. Empty if clients have no datacenter of their own.
+    /// The routing of a file with this many datacenters that does not name one.
+    #[must_use]
+    pub const fn default_for(datacenters: usize) -> Self {
+        if datacenters > 1 { Self::Local } else { Self::Any }
+    }
+
+    /// The datacenters that a workload's clients are assigned to in turn, as indices into [`Setup::centres`]: those that have
+    /// replicas on one of the sorted `members` when it begins. Empty if clients have no datacenter of their own.
     #[must_use]
     pub fn homes(self, setup: &Setup, members: &[NodeId]) -> Vec<usize> {
-        let has_member = |index: &usize| {
-            setup.centres[*index].nodes.iter().any(|node| members.binary_search(node).is_ok())
+        let has_replicas = |index: &usize| {
+            let datacenter = &setup.centres[*index];
+            datacenter.copies > 0 && datacenter.nodes.iter().any(|node| members.binary_search(node).is_ok())
         };
         match self {
             Self::Any => Vec::new(),
-            Self::Local => (0..setup.centres.len()).filter(has_member).collect(),
+            Self::Local => (0..setup.centres.len()).filter(has_replicas).collect(),
         }
     }
 }
@@ -64,7 +70,13 @@ impl Workload {
     /// Whether the name identifies a client of a workload, as `load1-client2` does.
     #[must_use]
     pub fn is_client(name: &str) -> bool {
-        parse_numbers(name, "-client").is_some()
+        Self::client_number(name).is_some()
+    }
+
+    /// The number of a client in its workload: 2 for `load1-client2`.
+    #[must_use]
+    pub fn client_number(name: &str) -> Option<u64> {
+        parse_numbers(name, "-client").map(|(_, number)| number)
     }
 
     /// A short form of the value that a workload's put writes: `v579` for `load1-579`, and `v2.579` for `load2-579`. `None` for

@@ -26,8 +26,9 @@ impl Recording {
         if let Some((message, deed)) = message {
             branch.head.admits(message, deed)?;
         }
-        if let (Some(placed), Some(next)) = (branch.acts.last_mut(), branch.head.next_at()) {
-            placed.at = placed.at.min(next);
+        if let Some(placed) = branch.acts.last_mut() {
+            placed.at = branch.head.next_at().map_or(placed.at, |next| placed.at.min(next));
+            branch.head.choose_node(&mut placed.act);
         }
         branch.run_on(1);
         Ok(branch)

@@ -52,7 +52,12 @@ impl Routine {
             What::Delivered(id) | What::Waits(id) | What::Lost(id, _) => {
                 Self::sending(trace.message(*id).envelope.message.kind())
             }
-            What::Woke(..) | What::Act { .. } | What::Asked(..) | What::Took(..) | What::GaveUp(_) => None,
+            What::Woke(..)
+            | What::Act { .. }
+            | What::Asked(..)
+            | What::Took(..)
+            | What::GaveUp(_)
+            | What::Expired(..) => None,
         }
     }
 

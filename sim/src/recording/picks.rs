@@ -2,9 +2,11 @@
 //! picks the coordinator again. A client also picks a coordinator if the user has crashed the node that it was to contact.
 
 use super::Recording;
+use crate::history::faults::Fault;
 use crate::history::snapshot::Snapshot;
-use crate::history::trace::Op;
+use crate::history::trace::{Op, What};
 use crate::model::act::{Act, Operation};
+use crate::model::lesson::operation;
 use crate::model::setup::Setup;
 use ringside_core::NodeId;
 
@@ -27,10 +29,17 @@ impl Recording {
         }
     }
 
-    /// The node that a request's client would have asked, if a reader's choice had not crashed it.
+    /// The node that a request's client would have asked, if it had not crashed: by a reader's choice, or before a step without
+    /// `via`.
     #[must_use]
     pub fn passed_over(&self, op: &Op) -> Option<NodeId> {
-        self.passed_over.iter().find(|(id, _)| *id == op.id).map(|(_, node)| *node)
+        let chosen = self.passed_over.iter().find(|(id, _)| *id == op.id).map(|(_, node)| *node);
+        chosen.or_else(|| {
+            let What::Act { step: Some(step), .. } = self.trace.event(op.start_at)?.what else { return None };
+            let usual = operation(&self.scenario().steps.get(step as usize)?.act)?.via;
+            let mut outages = self.faults().all().iter().filter(|period| period.fault == Fault::Down(usual));
+            (usual != op.via && outages.any(|period| period.covers(op.start_at))).then_some(usual)
+        })
     }
 
     /// Whether the action that leads to this position is among [`Recording::picked`].

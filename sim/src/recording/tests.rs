@@ -13,7 +13,14 @@ use ringside_core::{Config, Key, Kind, NodeId, Value};
 
 fn operation(id: &str, client: &str, via: u32, kind: OperationKind) -> Act {
     let key = Key::new("cart");
-    Act::Operation(Operation { id: id.into(), client: client.into(), via: NodeId(via), key, kind })
+    Act::Operation(Operation {
+        id: id.into(),
+        client: client.into(),
+        via: NodeId(via),
+        chooses_node: false,
+        key,
+        kind,
+    })
 }
 
 fn put(id: &str, client: &str, via: u32, value: &str) -> Act {
@@ -200,6 +207,7 @@ fn a_manual_action_is_checked() {
         id: "x".into(),
         client: "c".into(),
         via: NodeId(0),
+        chooses_node: false,
         key: Key::new(&"k".repeat(257)),
         kind: OperationKind::Get,
     };
@@ -235,6 +243,7 @@ fn a_context_of_another_key_is_refused() {
         id: "w2".into(),
         client: "alice".into(),
         via: NodeId(0),
+        chooses_node: false,
         key: Key::new("another"),
         kind: OperationKind::Put { value: Value::new("tea"), context },
     };
@@ -288,6 +297,7 @@ mod faults;
 mod manual;
 mod one_message;
 mod room;
+mod speculation;
 
 #[test]
 fn a_node_that_is_removed_before_it_has_heard_of_its_own_join_has_left() {

@@ -7,6 +7,7 @@
 //! holds them deflated (RFC 1951); a writer takes the shorter one.
 
 mod changed;
+mod vias;
 
 use super::code::{Code, Reader, fields, variants};
 use super::extras::Extras;
@@ -117,7 +118,9 @@ impl FileLink {
     /// The link, `#v1.…`: characters that a URL may have after its `#`.
     #[must_use]
     pub fn to_text(&self) -> String {
-        let (name, scenario) = (self.name.clone(), self.file.scenario());
+        let name = self.name.clone();
+        let file = vias::as_linked(&self.file, &self.acts);
+        let scenario = file.scenario();
         let changed =
             name.as_deref().and_then(|name| Changed::between(name, built_in(name)?.scenario(), scenario));
         let extras = Extras::of(scenario);

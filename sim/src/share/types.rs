@@ -187,6 +187,34 @@ impl Code for Setup {
     }
 }
 
+/// The marker for a client that chooses its node: a 0 in two bytes, which is not the encoding of any length.
+const CHOOSES_NODE: [u8; 2] = [0x80, 0];
+
+/// An operation whose client chooses its node begins with a marker. So all others keep the bytes of version 1.
+impl Code for Operation {
+    fn write(&self, out: &mut Vec<u8>) {
+        let Self { id, client, via, chooses_node, key, kind } = self;
+        if *chooses_node {
+            out.extend(CHOOSES_NODE);
+        }
+        id.write(out);
+        client.write(out);
+        via.write(out);
+        key.write(out);
+        kind.write(out);
+    }
+    fn read(from: &mut Reader<'_>) -> Result<Self, Damaged> {
+        Ok(Self {
+            chooses_node: from.skip(&CHOOSES_NODE),
+            id: Code::read(from)?,
+            client: Code::read(from)?,
+            via: Code::read(from)?,
+            key: Code::read(from)?,
+            kind: Code::read(from)?,
+        })
+    }
+}
+
 fields! {
     Lesson { number, stops; takeaways, tune }
     Stop { when, name, say, question, task; view, versus }
@@ -199,7 +227,6 @@ fields! {
     Workload { clients, rate, keys, zipf, reads, lasts }
     Ratio { numerator, denominator }
     Step { when, act, say }
-    Operation { id, client, via, key, kind }
     NetworkChange { delay, loss, duplicate }
     LinkChange { from, to, delay, loss, cut }
     Hinted { holder, owner }

@@ -5,6 +5,10 @@ use ringside_core::Time;
 /// The most that a clock's rate may be off, in millionths: at the limits it stands still, or runs twice as fast.
 pub(crate) const MAX_DRIFT: i32 = 1_000_000;
 
+/// The reading of a wall clock, in µs since the beginning of the run. A clock that is behind can show a time before that.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Timestamp(pub i64);
+
 /// A wall clock. It belongs to the machine, so restarting the node does not correct it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct Clock {
@@ -32,9 +36,9 @@ impl Clock {
         self.drift
     }
 
-    /// The time it shows at `now`, never earlier than the beginning of the run.
-    pub(crate) fn shows(self, now: Time) -> Time {
-        Time::from_micros(now.as_micros().saturating_add_signed(self.ahead(now)))
+    /// The time it shows at `now`.
+    pub(crate) fn shows(self, now: Time) -> Timestamp {
+        Timestamp(self.ahead(now).saturating_add_unsigned(now.as_micros()))
     }
 
     /// Jumps ahead by `by` µs; back if negative.
@@ -53,12 +57,12 @@ impl Clock {
 mod tests {
     use super::*;
 
-    fn shows(clock: Clock, millis: u64) -> u64 {
-        clock.shows(Time::from_micros(millis * 1_000)).as_micros()
+    fn shows(clock: Clock, millis: u64) -> i64 {
+        clock.shows(Time::from_micros(millis * 1_000)).0
     }
 
     #[test]
-    fn a_clock_jumps_and_drifts_and_never_shows_less_than_nothing() {
+    fn a_clock_jumps_and_drifts_and_does_not_stop_at_zero() {
         let mut clock = Clock::default();
         assert_eq!(shows(clock, 5), 5_000);
         clock.skew(Time::from_micros(5_000), 200);
@@ -69,9 +73,9 @@ mod tests {
         clock.drift(Time::from_micros(15_000), -1_000_000);
         assert_eq!(shows(clock, 20), shows(clock, 15), "it stands still");
         clock.skew(Time::from_micros(20_000), -50_000);
-        assert_eq!(shows(clock, 20), 0);
+        assert_eq!(shows(clock, 20), -33_500);
         clock.skew(Time::from_micros(20_000), i64::MIN);
         clock.skew(Time::from_micros(20_000), i64::MIN);
-        assert_eq!(shows(clock, 20), 0, "and nothing overflows");
+        assert_eq!(shows(clock, 20), i64::MIN + 20_000, "and nothing overflows");
     }
 }

@@ -2,12 +2,12 @@
 
 use super::host::{Host, Waiting};
 use super::untimed::Rest;
-use super::{Draft, World};
+use super::{Draft, World, round_trips};
 use crate::history::hints;
 use crate::history::links::MessageFault;
 use crate::history::snapshot::is_former_member;
 use crate::history::trace::{Loss, Origin, Trace, What};
-use crate::model::act::Act;
+use crate::model::act::{Act, NetworkChange};
 use crate::model::vocabulary::ConfigChange;
 use crate::support::rng::Rng;
 use ringside_core::node::claimant::claimant;
@@ -16,7 +16,8 @@ use ringside_core::{Admin, Disk, Input, Node, NodeId, Note, RequestId, Start, St
 use std::sync::Arc;
 
 impl World {
-    pub(super) fn perform(&mut self, act: Act, step: Option<u32>, log: Option<&mut Trace>) {
+    pub(super) fn perform(&mut self, mut act: Act, step: Option<u32>, log: Option<&mut Trace>) {
+        self.choose_node(&mut act);
         let request = matches!(act, Act::Operation(_)).then_some(RequestId(self.requests));
         let mut draft = Draft::new(self.now, What::Act { step, act: Box::new(act.clone()), request }, log);
         let machine = machine_of(&act).map(|node| (node, self.hosts[node.index()].disk().hints.clone()));
@@ -31,12 +32,7 @@ impl World {
         match act {
             Act::Operation(operation) => self.invoke(&Arc::new(operation), origin, &mut draft),
             Act::Crash(node) => self.crash(node, &mut draft),
-            Act::Restart(node) => {
-                let host = &self.hosts[node.index()];
-                if host.node.is_none() && host.used {
-                    self.start(node, host.disk.clone());
-                }
-            }
+            Act::Restart(node) => self.restart(node),
             Act::Wipe(node) | Act::RestartOld(node) if !self.hosts[node.index()].used => {}
             Act::Wipe(node) => {
                 self.crash(node, &mut draft);
@@ -67,7 +63,7 @@ impl World {
             }
             Act::Workload(what) => self.begin(what, step),
             Act::StopWorkloads => self.stop_workloads(),
-            Act::Network(change) => self.network = self.network.changed(&change),
+            Act::Network(change) => self.change_network(&change),
             Act::Set(change) => self.set(&change, &mut draft),
             Act::Repair(node) => self.handle(node, Input::Repair, &mut draft),
             Act::Join(node) => self.join(node, None, &mut draft),
@@ -87,6 +83,18 @@ impl World {
             self.retire_forgotten(&before);
         }
         self.finish(draft);
+    }
+
+    fn restart(&mut self, node: NodeId) {
+        let host = &self.hosts[node.index()];
+        if host.node.is_none() && host.used {
+            self.start(node, host.disk.clone());
+        }
+    }
+
+    fn change_network(&mut self, change: &NetworkChange) {
+        self.network = self.network.changed(change);
+        self.round_trips = round_trips::expected(&self.scenario.setup, &self.network);
     }
 
     /// Settings change for all nodes at once.

@@ -5,7 +5,7 @@
 //! so their loss is a lost write like any other.
 
 use super::{Draft, World};
-use crate::history::trace::{Origin, Trace, What};
+use crate::history::trace::{Origin, Stamp, Trace, What};
 use crate::model::act::{Act, Carried, Operation, OperationKind};
 use crate::model::scenario::ScenarioFile;
 use crate::model::setup::Setup;
@@ -13,7 +13,7 @@ use ringside_core::node::outbox::{Answer, Outcome};
 use ringside_core::version::Rules;
 use ringside_core::{
     Actor, Content, Disk, Dot, Input, Key, Level, NodeId, RequestId, Ring, Siblings, Time, Value,
-    VersionVector, Write,
+    VersionVector, Versions, Write,
 };
 use std::hash::Hash;
 use std::sync::Arc;
@@ -61,7 +61,14 @@ impl Filler {
 fn put(id: &str, key: &Key, value: &Value, via: NodeId) -> Arc<Operation> {
     let kind =
         OperationKind::PutAt { value: value.clone(), context: Carried::Nothing, level: Level::Count(1) };
-    Arc::new(Operation { id: id.to_owned(), client: LOADER.to_owned(), via, key: key.clone(), kind })
+    Arc::new(Operation {
+        id: id.to_owned(),
+        client: LOADER.to_owned(),
+        via,
+        chooses_node: false,
+        key: key.clone(),
+        kind,
+    })
 }
 
 fn draft(trace: &mut Trace) -> Draft<'_> {
@@ -84,7 +91,13 @@ impl World {
                 &mut draft,
             );
             let write = self.causality.minted(request, &key, dot);
-            draft.wrote(request, dot, write);
+            let stamp = Stamp { node: Setup::FILLER, ..Stamp::default() };
+            draft.wrote(
+                request,
+                dot,
+                write,
+                (self.config.versions == Versions::LastWriteWins).then_some(stamp),
+            );
             self.written(request, &key, write, &[]);
             self.answer(
                 request,

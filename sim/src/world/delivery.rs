@@ -2,7 +2,7 @@
 
 use super::detail::{Detail, UNRECORDED};
 use super::host::Waiting;
-use super::{Draft, Due, Held, Rank, World};
+use super::{Draft, Due, Held, Packet, Rank, World};
 use crate::history::links::MessageFault;
 use crate::history::trace::{Loss, Trace, Travel, What};
 use crate::model::act::Matcher;
@@ -15,21 +15,23 @@ use std::sync::Arc;
 const LONGEST: Span = Span::from_secs(3_600);
 
 impl World {
-    /// A message arrives, unless its link is cut or its receiver is down. At a paused receiver it waits.
+    /// A message arrives, unless its link is cut or its receiver is down. At a paused receiver it waits. Any other
+    /// receiver discards it if it has expired.
     pub(super) fn arrive(
         &mut self,
         id: MessageId,
-        envelope: Envelope,
+        packet: Packet,
         lost: Option<Loss>,
         log: Option<&mut Trace>,
     ) {
-        let (from, to) = (envelope.from, envelope.to);
+        let Envelope { from, to, .. } = packet.envelope;
         let host = &self.hosts[to.index()];
         let cut = self.links.cut(from, to).then_some(Loss::Cut);
         let down = host.node.is_none().then_some(Loss::Down);
         // Corruption is the last cause of loss to consider: only a receiver that the message reaches can notice a wrong checksum.
         let noticed = lost.filter(|loss| *loss == Loss::Corrupted);
         let lost = lost.filter(|loss| *loss != Loss::Corrupted).or(cut).or(down).or(noticed);
+        let lost = lost.or_else(|| (!host.paused && self.has_expired(&packet)).then_some(Loss::Expired));
         let waits = lost.is_none() && host.paused;
         let what = match lost {
             // An unrecorded message has no id to refer to, so its arrival is logged as a plain wake-up of the receiver.
@@ -40,11 +42,11 @@ impl World {
         };
         let mut draft = Draft::new(self.now, what, log);
         if waits {
-            Arc::make_mut(&mut self.hosts[to.index()]).inbox.push(Waiting::Message(id, envelope));
+            Arc::make_mut(&mut self.hosts[to.index()]).inbox.push(Waiting::Message(id, packet));
         } else {
             draft.arrived(id, self.position + 1, lost);
             if lost.is_none() {
-                self.handle(to, Input::Delivered(envelope), &mut draft);
+                self.handle(to, Input::Delivered(packet.envelope), &mut draft);
             }
         }
         self.finish(draft);
@@ -58,8 +60,9 @@ impl World {
         let (kind, from, to) = (envelope.message.kind(), envelope.from, envelope.to);
         let by_chance = self.copies.chance(self.network.duplicate);
         let twice = self.links.takes(MessageFault::Duplicate, kind, from, to) || by_chance;
-        let copy = twice.then(|| envelope.clone());
-        let id = self.post(envelope, None, draft);
+        let packet = Packet { envelope, sent: self.now };
+        let copy = twice.then(|| packet.clone());
+        let id = self.post(packet, None, draft);
         if let Some(copy) = copy {
             self.post(copy, Some(id), draft);
         }
@@ -70,36 +73,39 @@ impl World {
     pub(super) fn replay(&mut self, matcher: &Matcher, count: u32, draft: &mut Draft<'_>) {
         let sent = self.sent.iter().flat_map(|sent| sent.iter().rev());
         let meant = sent
-            .filter(|(_, sent)| matcher.matches(sent.message.kind(), sent.from, sent.to))
+            .filter(|(_, Packet { envelope, .. })| {
+                matcher.matches(envelope.message.kind(), envelope.from, envelope.to)
+            })
             .take(count as usize);
-        let mut again: Vec<(MessageId, Envelope)> = meant.map(|(id, sent)| (*id, sent.clone())).collect();
+        let mut again: Vec<(MessageId, Packet)> = meant.map(|(id, sent)| (*id, sent.clone())).collect();
         again.reverse();
-        for (id, envelope) in again {
-            self.post(envelope, Some(id), draft);
+        for (id, packet) in again {
+            self.post(packet, Some(id), draft);
         }
     }
 
     /// Gives a message, original or copy, its number, and sends it on its way unless it is held.
     pub(super) fn post(
         &mut self,
-        envelope: Envelope,
+        packet: Packet,
         copy_of: Option<MessageId>,
         draft: &mut Draft<'_>,
     ) -> MessageId {
+        let envelope = &packet.envelope;
         let (kind, from, to) = (envelope.message.kind(), envelope.from, envelope.to);
         let id = if self.detail.numbers_message(kind) {
-            self.record(&envelope, copy_of, draft)
+            self.record(envelope, copy_of, draft)
         } else {
             UNRECORDED
         };
         let is_copy = copy_of.is_some();
         if let Some(sent) = self.sent.as_mut().filter(|_| !is_copy) {
-            sent.insert_mut(id, envelope.clone());
+            sent.insert_mut(id, packet.clone());
         }
         let dropped = self.links.takes(MessageFault::Drop, kind, from, to);
         let corrupted = !dropped && self.links.takes(MessageFault::Corrupt, kind, from, to);
         let lost = if dropped { Some(Loss::Dropped) } else { corrupted.then_some(Loss::Corrupted) };
-        let message = Held { id, envelope, lost, is_copy, alone: false };
+        let message = Held { id, packet, lost, is_copy, alone: false };
         if !dropped && self.links.holds(kind, from, to) {
             self.held.push(message);
         } else {
@@ -130,7 +136,8 @@ impl World {
 
     /// Sends a message on its way. A lost message is queued, too: it counts as lost when it would have arrived.
     pub(super) fn depart(&mut self, message: Held, draft: &mut Draft<'_>) {
-        let Held { id, envelope, lost, is_copy, alone: _ } = message;
+        let Held { id, packet, lost, is_copy, alone: _ } = message;
+        let envelope = &packet.envelope;
         let (kind, from, to) = (envelope.message.kind(), envelope.from, envelope.to);
         let network = &self.network;
         let write = kind == Kind::Write;
@@ -159,15 +166,15 @@ impl World {
             log.departed(id, travel);
         }
         self.sequence += 1;
-        self.queue.insert(travel.due, Rank::Message, self.sequence, Due::Arrival(id, envelope, lost));
+        self.queue.insert(travel.due, Rank::Message, self.sequence, Due::Arrival(id, packet, lost));
     }
 
     /// Releases the held messages that no hold rule covers any more. A message that was held individually must also match
     /// `matcher`.
     pub(super) fn release_held(&mut self, matcher: &Matcher, draft: &mut Draft<'_>) {
         for message in std::mem::take(&mut self.held) {
-            let Envelope { from, to, .. } = message.envelope;
-            let kind = message.envelope.message.kind();
+            let Envelope { from, to, .. } = message.packet.envelope;
+            let kind = message.packet.envelope.message.kind();
             let kept = message.alone && !matcher.matches(kind, from, to);
             if kept || self.links.holds(kind, from, to) {
                 self.held.push(message);

@@ -3,7 +3,7 @@
 use super::detail::{Detail, UNRECORDED};
 use super::{Due, Rank, World};
 use crate::history::causality::WriteId;
-use crate::history::trace::{Event, Failure, Loss, OpEnd, Trace, What};
+use crate::history::trace::{Event, Failure, Loss, OpEnd, Stamp, Trace, What};
 use crate::model::act::Operation;
 use crate::model::references::{MessageId, OpOutcome};
 use ringside_core::node::outbox::{Answer, Out};
@@ -74,9 +74,9 @@ impl<'a> Draft<'a> {
         }
     }
 
-    pub(super) fn wrote(&mut self, request: RequestId, dot: Dot, write: WriteId) {
+    pub(super) fn wrote(&mut self, request: RequestId, dot: Dot, write: WriteId, stamp: Option<Stamp>) {
         if let Some(log) = &mut self.log {
-            log.wrote(request, dot, write);
+            log.wrote(request, dot, write, stamp);
         }
     }
 

@@ -4,12 +4,13 @@
 //! run began, before anything else at that moment. It needs no event of its own: a node changes only on input, so the
 //! next input, or the crash, finds out whether a sync has passed.
 
+use super::Packet;
 use crate::history::snapshot::{Coordinating, Mind, NodeSnapshot, NodeState, is_evicted};
 use crate::model::references::MessageId;
 use crate::model::setup::Setup;
 use crate::support::clock::Clock;
 use ringside_core::node::outbox::Request;
-use ringside_core::{Actor, Config, Disk, Envelope, Founders, Node, NodeId, Plan, Span, Start, Status, Time};
+use ringside_core::{Actor, Config, Disk, Founders, Node, NodeId, Plan, Span, Start, Status, Time};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -27,7 +28,7 @@ pub(crate) struct Host {
     /// Whether the node is paused: it is up, but handles no input.
     pub(crate) paused: bool,
     /// The messages and requests that have reached it while it was paused, in order.
-    pub(crate) inbox: Vec<Waiting>,
+    pub(super) inbox: Vec<Waiting>,
     pub(crate) clock: Clock,
     pub(crate) actor: Actor,
     pub(crate) minted: u64,
@@ -40,9 +41,10 @@ pub(crate) struct Host {
 
 /// Something that waits for a node to be resumed.
 #[derive(Clone, Debug)]
-pub(crate) enum Waiting {
-    Message(MessageId, Envelope),
-    Asked(Request),
+pub(super) enum Waiting {
+    Message(MessageId, Packet),
+    /// A client's request, and when it was sent.
+    Asked(Request, Time),
 }
 
 impl Host {
@@ -121,7 +123,7 @@ impl Host {
 
     /// Stops the node. Durable state stays on the disk; requests and timers are gone. Returns what had waited for the
     /// node while it was paused.
-    pub(crate) fn crash(
+    pub(super) fn crash(
         &mut self,
         now: Time,
         every: Option<Span>,

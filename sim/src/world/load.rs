@@ -1,10 +1,11 @@
 //! A running workload, which draws each request when its time comes.
 
+use super::routing::Targets;
 use crate::model::act::{Carried, Operation, OperationKind};
 use crate::model::workload::{Workload, key, numbered};
 use crate::support::rng::{Purpose, Rng};
 use crate::support::zipf::Zipf;
-use ringside_core::{Key, NodeId, Time, Value};
+use ringside_core::{Key, Time, Value};
 use std::sync::Arc;
 
 /// A running workload.
@@ -13,6 +14,8 @@ pub(crate) struct Load {
     what: Workload,
     /// The datacenters that its clients are assigned to in turn; empty if they ask any node.
     homes: Vec<usize>,
+    /// How many requests the clients of each of these have sent.
+    sent: Vec<u64>,
     /// The prefix of the workload's request names, such as `load1-`. The run's workloads are numbered from 1.
     requests: String,
     /// The prefix of the workload's client names.
@@ -25,15 +28,8 @@ pub(crate) struct Load {
     next: u64,
     zipf: Option<Zipf>,
     rng: Rng,
-}
-
-/// The nodes that the clients of workloads choose from.
-#[derive(Debug)]
-pub(crate) struct Targets {
-    /// For a client without a datacenter of its own.
-    pub(crate) anywhere: Vec<NodeId>,
-    /// For the clients of each datacenter, by its index.
-    pub(crate) by_datacenter: Vec<Vec<NodeId>>,
+    /// Draws the datacenters, so that the keys and the kinds of the requests do not depend on the routing.
+    home_rng: Rng,
 }
 
 impl Load {
@@ -45,7 +41,9 @@ impl Load {
         let (requests, clients) = (format!("load{number}-"), format!("load{number}-client"));
         let rng = Rng::new(seed, Purpose::Workload(number));
         let keys = (1..=u64::from(what.keys.min(Self::SHARED))).map(key).collect();
-        Self { what, homes, requests, clients, keys, begun, next: 0, zipf, rng }
+        let home_rng = Rng::named(seed, &format!("datacenters of workload {number}"));
+        let sent = vec![0; homes.len().max(1)];
+        Self { what, homes, sent, requests, clients, keys, begun, next: 0, zipf, rng, home_rng }
     }
 
     /// When the next request is made; `None` if there is none left.
@@ -53,22 +51,25 @@ impl Load {
         (self.next < self.what.operations()).then(|| self.begun + self.what.moment(self.next))
     }
 
-    /// The index of the client that sends the next request. The datacenters take turns, and so do the clients within each. So all
-    /// datacenters get the same load, even if some have one client more.
-    fn next_client(&self) -> u64 {
-        let homes = self.homes.len().max(1) as u64;
-        let home = self.next % homes;
+    /// Draws the index of the client that sends the next request. Its datacenter is random, since with strict turns every request
+    /// would follow one from another datacenter, and more gets would be stale. The clients within a datacenter take turns.
+    fn draw_client(&mut self) -> u64 {
+        let homes = self.sent.len() as u64;
+        let home = self.home_rng.below(homes);
         let clients_there = (u64::from(self.what.clients_in(&self.homes)) - home).div_ceil(homes);
-        home + self.next / homes % clients_there * homes
+        let sent = &mut self.sent[index(home)];
+        let turn = *sent % clients_there;
+        *sent += 1;
+        home + turn * homes
     }
 
     /// Draws the next request. It goes to a random one of its client's `targets`.
-    pub(crate) fn draw(&mut self, targets: &Targets) -> Operation {
-        let index = |number: u64| usize::try_from(number).expect("there are few nodes and clients");
-        let client = self.next_client();
+    pub(super) fn draw(&mut self, targets: &Targets) -> Operation {
+        let client = self.draw_client();
         let home = index(client).checked_rem(self.homes.len()).map(|turn| self.homes[turn]);
-        let nodes = home.map_or(&targets.anywhere, |home| &targets.by_datacenter[home]);
-        let via = nodes[index(self.rng.below(nodes.len() as u64))];
+        // The first random number of a request chooses its node, but the nodes to choose from may depend on its key.
+        let mut node_rng = self.rng.clone();
+        self.rng.bits();
         let reads = self.rng.chance(self.what.reads);
         let number = match &self.zipf {
             Some(zipf) => u64::from(zipf.draw(&mut self.rng)),
@@ -84,15 +85,21 @@ impl Load {
         self.next += 1;
         let shared = usize::try_from(number - 1).ok().and_then(|at| self.keys.get(at));
         let key = shared.cloned().unwrap_or_else(|| key(number));
-        Operation { id, client, via, key, kind }
+        let nodes = targets.of(home, &key);
+        let via = nodes[index(node_rng.below(nodes.len() as u64))];
+        Operation { id, client, via, chooses_node: false, key, kind }
     }
+}
+
+fn index(number: u64) -> usize {
+    usize::try_from(number).expect("there are few nodes and clients")
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::support::ratio::Ratio;
-    use ringside_core::Span;
+    use ringside_core::{NodeId, Span};
 
     const USUAL: Workload =
         Workload { clients: 2, rate: 3, keys: 4, zipf: None, reads: Ratio::ZERO, lasts: Span::from_secs(2) };
@@ -100,7 +107,8 @@ mod tests {
     #[test]
     fn clients_take_turns_and_values_are_their_own() {
         let mut load = Load::new(USUAL, Vec::new(), 1, Time::ZERO, 7);
-        let targets = Targets { anywhere: (0..5).map(NodeId).collect(), by_datacenter: Vec::new() };
+        let targets =
+            Targets { anywhere: (0..5).map(NodeId).collect(), by_datacenter: Vec::new(), placement: None };
         let mut ops = Vec::new();
         while let Some(at) = load.next_at() {
             assert_eq!(at, Time::ZERO + USUAL.moment(ops.len() as u64));

@@ -3,10 +3,10 @@
 use super::host::Waiting;
 use super::lost_writes::{copies, keys_to_write};
 use super::{Detail, Draft, Due, Rank, World};
-use crate::history::trace::{Trace, What};
+use crate::history::trace::{Loss, Trace, What};
 use ringside_core::node::outbox::Out;
 use ringside_core::version::Rules;
-use ringside_core::{Input, NodeId, Note, Now};
+use ringside_core::{Input, NodeId, Note, Now, Time, Versions};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -44,28 +44,40 @@ impl World {
         waits.into_iter().filter_map(what).collect()
     }
 
-    /// Hands a resumed node one message or request that arrived while it was paused.
+    /// Hands a resumed node one message or request that arrived while it was paused, unless that has expired.
     pub(super) fn take(&mut self, id: NodeId, waiting: Waiting, log: Option<&mut Trace>) {
         let (what, input) = match waiting {
-            Waiting::Message(message, envelope) => (What::Delivered(message), Input::Delivered(envelope)),
-            Waiting::Asked(request) => (What::Took(id, request.id), Input::Asked(request)),
+            Waiting::Message(message, packet) if self.has_expired(&packet) => {
+                (What::Lost(message, Loss::Expired), None)
+            }
+            Waiting::Message(message, packet) => {
+                (What::Delivered(message), Some(Input::Delivered(packet.envelope)))
+            }
+            Waiting::Asked(request, sent) if self.is_too_old(sent) => (What::Expired(id, request.id), None),
+            Waiting::Asked(request, _) => (What::Took(id, request.id), Some(Input::Asked(request))),
         };
         let mut draft = Draft::new(self.now, what, log);
-        if let What::Delivered(message) = draft.what {
-            draft.arrived(message, self.position + 1, None);
+        if let What::Delivered(message) | What::Lost(message, _) = draft.what {
+            draft.arrived(message, self.position + 1, input.is_none().then_some(Loss::Expired));
         }
-        self.handle(id, input, &mut draft);
+        if let Some(input) = input {
+            self.handle(id, input, &mut draft);
+        }
         self.finish(draft);
     }
 
     /// Hands an input to a node that is up and not paused, and carries out what it then asks for.
     pub(super) fn handle(&mut self, id: NodeId, input: Input, draft: &mut Draft<'_>) {
         let sync = self.scenario.setup.sync;
+        let stamp = self.stamp_for(id, &input);
         let host = Arc::make_mut(&mut self.hosts[id.index()]);
         host.sync(self.now, sync);
         let Some(node) = host.node.as_mut().filter(|_| !host.paused) else { return };
         let mut outbox = std::mem::take(&mut self.outbox);
-        let now = Now { mono: self.now, wall: host.clock.shows(self.now) };
+        let now = Now { mono: self.now, wall: Time::from_signed_micros(stamp.timestamp.0) };
+        if let Some(round_trips) = self.round_trips {
+            node.expect_round_trips(round_trips);
+        }
         let rank = node.membership().plan().rank();
         let mut held = BTreeMap::new();
         for key in keys_to_write(node, &input).filter(|_| self.detail != Detail::Nothing) {
@@ -90,7 +102,8 @@ impl World {
                 Out::Note(note) => {
                     if let Note::Minted { request, key, dot } = &note {
                         let write = self.causality.minted(*request, key, *dot);
-                        draft.wrote(*request, *dot, write);
+                        let is_stamped = self.config.versions == Versions::LastWriteWins;
+                        draft.wrote(*request, *dot, write, is_stamped.then_some(stamp));
                         self.written(*request, key, write, held.get(key).map_or(&[], Vec::as_slice));
                     } else if let Note::Collected { key, versions } = &note {
                         self.collected(key, versions);

@@ -3,11 +3,10 @@
 //! Such an action takes its random numbers from the generator for duplicates, so that the delays of all other messages stay the
 //! same.
 
-use super::{Draft, Due, Held, Rank, World};
+use super::{Draft, Due, Held, Packet, Rank, World};
 use crate::history::trace::{Loss, Travel};
 use crate::model::act::Deed;
 use crate::model::references::MessageId;
-use ringside_core::Envelope;
 use std::hash::Hash;
 
 impl World {
@@ -18,7 +17,7 @@ impl World {
     pub(crate) fn admits(&self, id: MessageId, deed: Deed) -> Result<(), String> {
         let held = self.held.iter().any(|held| held.id == id);
         match deed {
-            _ if self.envelope(id).is_none() => Err(format!(
+            _ if self.packet(id).is_none() => Err(format!(
                 "Message {} is not in flight here: it has arrived, or was lost, or is not sent yet.",
                 id.0
             )),
@@ -33,8 +32,8 @@ impl World {
             return;
         }
         if deed == Deed::Duplicate {
-            if let Some(envelope) = self.envelope(id).cloned() {
-                self.post(envelope, Some(id), draft);
+            if let Some(packet) = self.packet(id).cloned() {
+                self.post(packet, Some(id), draft);
             }
             return;
         }
@@ -55,11 +54,11 @@ impl World {
     }
 
     /// A message that is in flight or held.
-    fn envelope(&self, id: MessageId) -> Option<&Envelope> {
-        let held = self.held.iter().find(|held| held.id == id).map(|held| &held.envelope);
+    fn packet(&self, id: MessageId) -> Option<&Packet> {
+        let held = self.held.iter().find(|held| held.id == id).map(|held| &held.packet);
         held.or_else(|| {
             self.queue.iter().find_map(|due| match due {
-                Due::Arrival(one, envelope, _) if *one == id => Some(envelope),
+                Due::Arrival(one, packet, _) if *one == id => Some(packet),
                 Due::Arrival(..) | Due::Step(_) | Due::Load(_) | Due::Waited(..) => None,
             })
         })
@@ -71,14 +70,14 @@ impl World {
             return Some(self.held.remove(at));
         }
         let due = self.queue.take_out(|due| matches!(due, Due::Arrival(one, ..) if *one == id)).pop()?;
-        let Due::Arrival(id, envelope, lost) = due else { return None };
-        Some(Held { id, envelope, lost, is_copy: true, alone: false })
+        let Due::Arrival(id, packet, lost) = due else { return None };
+        Some(Held { id, packet, lost, is_copy: true, alone: false })
     }
 
     /// Makes a message the next thing that arrives. It is no longer lost by chance, but still by a cut, and a corrupted
     /// message stays corrupted.
     fn deliver_now(&mut self, message: Held, draft: &mut Draft<'_>) {
-        let Held { id, envelope, lost, .. } = message;
+        let Held { id, packet, lost, .. } = message;
         let lost = lost.filter(|loss| !matches!(loss, Loss::Chance | Loss::Dropped));
         let travel = Travel { from: self.now, from_at: self.position + 1, due: self.now };
         (id, travel, lost).hash(&mut self.digest);
@@ -86,6 +85,6 @@ impl World {
             log.delivered_manually(id, travel);
         }
         self.sequence += 1;
-        self.queue.insert(self.now, Rank::Manual, self.sequence, Due::Arrival(id, envelope, lost));
+        self.queue.insert(self.now, Rank::Manual, self.sequence, Due::Arrival(id, packet, lost));
     }
 }

@@ -2,10 +2,11 @@
 //!
 //! The heap holds small entries, so that moving them is cheap. The events are stored beside it and never move.
 
+use super::Packet;
 use super::host::Waiting;
 use crate::history::trace::Loss;
 use crate::model::references::MessageId;
-use ringside_core::{Envelope, NodeId, Time};
+use ringside_core::{NodeId, Time};
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
@@ -15,7 +16,7 @@ pub(super) enum Due {
     Step(u32),
     /// The next request of the workload with this index among the workloads of the [`super::World`].
     Load(u32),
-    Arrival(MessageId, Envelope, Option<Loss>),
+    Arrival(MessageId, Packet, Option<Loss>),
     /// A message or request that waited while a node was paused.
     Waited(NodeId, Waiting),
 }

@@ -2,7 +2,7 @@
 //!
 //! This uses the actual state of all nodes at once, which no single node knows.
 
-use super::{Due, World};
+use super::{Due, Packet, World};
 use crate::history::links;
 use crate::history::prospect::{ClusterState, Prospect, Running};
 use ringside_core::merkle::Tree;
@@ -96,8 +96,9 @@ impl World {
         if !self.only_held_wait() {
             return self.nothing_waits() && self.standstill().is_some();
         }
-        let held =
-            |kinds: &[Kind]| self.held.iter().any(|held| kinds.contains(&held.envelope.message.kind()));
+        let held = |kinds: &[Kind]| {
+            self.held.iter().any(|held| kinds.contains(&held.packet.envelope.message.kind()))
+        };
         let hints = || self.up().any(|(_, node)| node.disk().hints.owners().next().is_some());
         (self.config().gossip.is_some() || self.config().anti_entropy.is_some() || hints())
             && self.standstill().is_some()
@@ -227,7 +228,11 @@ impl World {
     /// Whether gossip is about to bring a node a newer plan or request. Its sender may have stopped, or lost its disk.
     fn has_news_in_flight(&self) -> bool {
         self.queue.iter().any(|due| {
-            let Due::Arrival(_, Envelope { from, to, message: Message::Gossip(exchange), .. }, None) = due
+            let Due::Arrival(
+                _,
+                Packet { envelope: Envelope { from, to, message: Message::Gossip(exchange), .. }, .. },
+                None,
+            ) = due
             else {
                 return false;
             };

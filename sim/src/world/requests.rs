@@ -5,11 +5,10 @@ use super::{Detail, Draft, Due, Rank, World, client};
 use crate::history::trace::{Failure, Origin, Trace, What};
 use crate::model::act::Operation;
 use crate::model::references::OpOutcome;
-use crate::model::setup::Centre;
 use crate::model::workload::{self, Workload};
-use crate::world::load::{Load, Targets};
+use crate::world::load::Load;
 use ringside_core::node::outbox::{Answer, Ask, Request};
-use ringside_core::{Input, NodeId, RequestId};
+use ringside_core::{Input, RequestId};
 use std::sync::Arc;
 
 impl World {
@@ -38,11 +37,14 @@ impl World {
     /// A client sends a request to a node, without delay or loss.
     pub(super) fn invoke(&mut self, operation: &Arc<Operation>, origin: Origin, draft: &mut Draft<'_>) {
         let (id, ask) = self.begin_request(operation, origin, draft);
+        if ask.is_write() && origin != Origin::Preloaded && self.scenario.setup.clients_stamp_writes() {
+            self.stamp_at_client(id, operation.via);
+        }
         let host = Arc::make_mut(&mut self.hosts[operation.via.index()]);
         if host.node.is_some() {
             let request = Request { id, key: operation.key.clone(), ask };
             if host.paused {
-                return host.inbox.push(Waiting::Asked(request));
+                return host.inbox.push(Waiting::Asked(request, self.now));
             }
             self.handle(operation.via, Input::Asked(request), draft);
         } else if let Some(waiting) = self.clients.stop(id) {
@@ -90,34 +92,6 @@ impl World {
         self.invoke(&operation, Origin::Workload, &mut draft);
         self.finish(draft);
         self.plan_next(load);
-    }
-
-    fn find_targets(&self) -> Targets {
-        let members = self.plan().ring().members();
-        let in_datacenter = |datacenter: &Centre| {
-            let nodes = datacenter.nodes.iter().copied();
-            let own: Vec<NodeId> = nodes.clone().filter(|id| members.binary_search(id).is_ok()).collect();
-            // The clients of a datacenter that has lost all its members keep asking the former ones.
-            self.connectable(if own.is_empty() {
-                nodes.filter(|id| self.hosts[id.index()].used).collect()
-            } else {
-                own
-            })
-        };
-        Targets {
-            anywhere: self.connectable(members.to_vec()),
-            by_datacenter: self.scenario.setup.centres.iter().map(in_datacenter).collect(),
-        }
-    }
-
-    /// Those of the `nodes` that have not crashed, or all of them if every one has. A client notices a crash by its closed
-    /// connection, but cannot tell that a node is paused.
-    fn connectable(&self, mut nodes: Vec<NodeId>) -> Vec<NodeId> {
-        let is_alive = |id: &NodeId| self.hosts[id.index()].node.is_some();
-        if nodes.iter().any(is_alive) {
-            nodes.retain(is_alive);
-        }
-        nodes
     }
 
     pub(super) fn give_up(&mut self, request: RequestId, draft: &mut Draft<'_>) {

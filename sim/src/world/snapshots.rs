@@ -69,7 +69,7 @@ impl World {
     fn between_nodes(&self) -> Vec<MessageId> {
         let waiting = |waiting: &Waiting| match waiting {
             Waiting::Message(id, _) => Some(*id),
-            Waiting::Asked(_) => None,
+            Waiting::Asked(..) => None,
         };
         let queued = self.queue.iter().filter_map(|due| match due {
             Due::Arrival(id, ..) => Some(*id),

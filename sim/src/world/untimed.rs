@@ -62,7 +62,7 @@ impl World {
     /// A request with a held message has finished when nothing else of it is in flight.
     pub(crate) fn has_finished(&self, wanted: &dyn Fn(RequestId) -> bool) -> bool {
         let is_theirs = |message: &Message| message.request().is_some_and(wanted);
-        let is_held = || self.held.iter().any(|held| is_theirs(&held.envelope.message));
+        let is_held = || self.held.iter().any(|held| is_theirs(&held.packet.envelope.message));
         // A put's writes to fallbacks and its hints are part of the put, although they may come after the answer.
         let will_hint = |(_, node): (NodeId, &Node)| {
             node.coordinator().pending().any(|(id, pending)| wanted(id) && pending.keeps_hints())
@@ -82,7 +82,7 @@ impl World {
     }
 
     fn has_played_out(&self, rest: Rest) -> bool {
-        let mut held = self.held.iter().map(|held| &held.envelope.message);
+        let mut held = self.held.iter().map(|held| &held.packet.envelope.message);
         // A resumed node takes its messages and requests one event at a time.
         let is_resuming = || self.queue.iter().any(|due| matches!(due, Due::Waited(..)));
         match rest {

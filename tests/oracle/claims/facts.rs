@@ -116,7 +116,7 @@ impl<'a> Facts<'a> {
                 _ => 0,
             };
             (
-                self.run.trace().time_of(made).as_micros().saturating_add_signed(self.acts().map(skew).sum()),
+                self.run.trace().time_of(made).as_micros().cast_signed() + self.acts().map(skew).sum::<i64>(),
                 dot,
             )
         };

@@ -4,10 +4,9 @@ use ringside_core::{Dot, Kind, Message, NodeId, Siblings};
 use ringside_scene::Shape;
 use ringside_scene::mark::Anchor;
 use ringside_sim::check::words::primes;
-use ringside_sim::scenario::span;
 use ringside_sim::{Op, OpOutcome};
 
-use super::super::reading::{Reading, shows, value};
+use super::super::reading::{Reading, shown_timestamp, shows, value};
 use super::drawn_tally::{Drawn, End};
 use super::tally::{counted, is_asked};
 use super::{Checked, Picture};
@@ -162,10 +161,11 @@ fn check_reply(
     }
     match end.decider.as_deref().map(|decider| (decider, decider.strip_prefix("@ "))) {
         Some((_, Some(shown))) => {
-            let shown = span(shown).map_or(u64::MAX, |shown| shown.as_micros());
-            let own = reading.timestamp(writes[0]);
-            let is_exact_enough = |other: &Op| !(shown..own).contains(&reading.timestamp(other));
-            let is_true = reading.last_write_wins() && shown <= own && others().all(is_exact_enough);
+            let (shown, own) = (shown_timestamp(shown).unwrap_or(i64::MAX), reading.timestamp(writes[0]));
+            let cut_off = if own < 0 { own + 1..shown.saturating_add(1) } else { shown..own };
+            let is_exact_enough = |other: &Op| !cut_off.contains(&reading.timestamp(other));
+            let is_true =
+                reading.last_write_wins() && shown.abs() <= own.abs() && others().all(is_exact_enough);
             checked.expect("a timestamp", is_true, detail);
         }
         Some((shown, None)) => checked.expect("a clock", shown == clock(reading, reply.versions), detail),

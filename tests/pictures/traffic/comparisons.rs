@@ -195,29 +195,19 @@ fn medians_of_zero_do_not_hide_the_tails() {
     assert!(told.contains("99 % of puts take at most 3 ms") && !told.contains("median"), "{told}");
 }
 
-const SILENT_REPLICA: &str =
-    "ringside = 2\ndata.cart = 'milk'\ncluster = { preset = 'cassandra', nodes = 3, r = 'one' }
-    step = [{ crash = 'cart#2' }, { get = { key = 'cart', via = 'cart#1' } }]";
-
-#[test]
-fn a_duration_that_a_late_retry_has_made_says_so() {
-    let told = caption(SILENT_REPLICA, "r=quorum");
-    assert!(
-        told.ends_with("with R = quorum it waited half the timeout to retry, which Cassandra does sooner."),
-        "{told}"
-    );
-}
-
 #[test]
 fn a_figure_warns_of_what_affects_either_side() {
+    let sloppy =
+        "ringside = 2\ndata.cart = 'milk'\ncluster = { nodes = 4, r = 'quorum', quorum = 'sloppy', read_repair = 'off' }
+        step = [{ crash = 'cart#2' }, { crash = 'cart#3' }, { at = '60s', get = { key = 'cart', via = 'cart#1' } }]";
     for (file, versus) in
-        [(SILENT_REPLICA, "r=quorum"), (&SILENT_REPLICA.replace("'one'", "'quorum'"), "r=one")]
+        [(sloppy, "quorum=strict"), (&sloppy.replace("'sloppy'", "'strict'"), "quorum=sloppy")]
     {
         let mut request = Request::default();
         request.set("versus", versus).expect("it is a setting");
         let warnings = request.warnings(&mut run(file)).expect("there is a figure");
         assert!(
-            matches!(&warnings[..], [only] if only.starts_with("With R = quorum: The get")),
+            matches!(&warnings[..], [only] if only.starts_with("With a sloppy quorum: The get")),
             "{warnings:?}"
         );
     }
@@ -225,12 +215,14 @@ fn a_figure_warns_of_what_affects_either_side() {
 
 #[test]
 fn a_warning_that_holds_for_both_sides_names_neither() {
-    let file = "ringside = 2\ncluster.nodes = 3\nring = { tokens.B = 10, keys.cart = 10 }
-        step = [{ crash = 'B' }, { replace = { dead = 'B', new = 'D' } }, { get = { key = 'cart' } }]";
+    let file = "ringside = 2\ncluster = { preset = 'cassandra', rules = 'dynamo' }\nstep = [{ get = { key = 'cart' } }]";
     let mut request = Request::default();
     request.set("versus", "r=1").expect("it is a setting");
     let warnings = request.warnings(&mut run(file)).expect("there is a figure");
-    assert!(matches!(&warnings[..], [only] if only.starts_with("The get op1 went to B")), "{warnings:?}");
+    assert!(
+        matches!(&warnings[..], [only] if only.starts_with("This run has Cassandra's settings")),
+        "{warnings:?}"
+    );
 }
 
 /// A story of deletes that a partition keeps from some replicas until their tombstones are gone, around up to two workloads.

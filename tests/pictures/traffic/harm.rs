@@ -83,22 +83,10 @@ fn the_figure_of_a_workload_beyond_the_limit_says_that_it_is_cut() {
 }
 
 #[test]
-fn a_late_retry_is_named_beside_the_latencies_of_the_cassandra_preset() {
-    const CAVEAT: &str = "gets waited half the timeout to retry";
-    let steps = "step = [{ workload = { rate = 50, for = '3s', keys = 10, reads = '100%' } }, { at = '1s', crash = 'C' }]";
-    let file = format!("cluster = {{ preset = 'cassandra', nodes = 3 }}\n{steps}");
-    for options in ["", "view=charts", "versus=r=one"] {
-        shows(options, &file, &[CAVEAT]);
-    }
-    let twice =
-        file.replace("nodes = 3", "nodes = 5, n = 5").replace("'C' }", "'C' }, { at = '1s', crash = 'D' }");
-    shows("", &twice, &[CAVEAT]);
-    shows("", &file.replace("nodes = 3", "nodes = 3, r = 'one'"), &["!Cassandra"]);
-    // The first replica's reply comes after the retry was sent, but before the retry's own reply.
-    let distant = file.replace("nodes = 3 }", "nodes = 3, timeout = '250ms' }\nnetwork.delay = '70ms'");
-    let distant = distant.replace("crash = 'C'", "heal = true");
-    shows("", &distant, &["!Cassandra"]);
-    shows("", &format!("cluster = {{ nodes = 3, read_fanout = 'needed' }}\n{steps}"), &["!Cassandra"]);
+fn one_crash_does_not_slow_the_gets_of_the_cassandra_preset() {
+    let file = "cluster = { preset = 'cassandra', nodes = 3 }
+        step = [{ workload = { rate = 50, for = '3s', keys = 10, reads = '100%' } }, { at = '1s', crash = 'C' }]";
+    shows("", file, &["150 of 150 ok", "99 % within 4.1 ms"]);
 }
 
 #[test]

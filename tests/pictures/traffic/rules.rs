@@ -47,13 +47,6 @@ pub(crate) const RULES: &[Rule] = &[
         let Split { keys, healed, .. } = split(s);
         Some(said[0].parse() == Ok(keys.len()) && healed.is_empty())
     }),
-    ("{} get{} waited half the timeout to retry, which Cassandra does sooner.", |s, said| {
-        let half = s.reading.now.config.timeout.as_micros() / 2;
-        let is_slow = |(op, end): &(&Op, &OpEnd)| {
-            !op.kind.is_write() && end.outcome == OpOutcome::Ok && end.at.since(op.start).as_micros() >= half
-        };
-        Some((1..=ended(s).filter(is_slow).count()).contains(&said[0].parse().ok()?))
-    }),
     ("The slow {} are those that {} {} while slow: {} that took over {}.", |s, said| {
         let limit = span(said[4]).ok()?;
         let is_of_kind = |op: &Op| said[0] == "requests" || op.kind.is_write() == (said[0] == "puts");

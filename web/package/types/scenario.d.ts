@@ -72,7 +72,9 @@ export interface Settings extends LiveSettings {
   coordinator?: "replica" | "any";
   /** Which node keeps a hint. Absent means `"fallback"`, except under the preset `"cassandra"` of format 2. */
   hint_holder?: "fallback" | "coordinator";
-  /** Whether a workload's clients ask any node, or only those of their own datacenter. Absent means `"any"`. */
+  /** Whose rules requests follow. Absent means `"dynamo"`, except under the preset `"cassandra"` of format 2. */
+  rules?: "dynamo" | "cassandra";
+  /** Whether clients stay in their own datacenters, or ask any node. With several datacenters, the default is `"local"`. */
   client_routing?: "any" | "local";
   /** `"every-write"`, or an interval. */
   sync: string;

@@ -23,7 +23,8 @@ impl Coordinator {
         is_forwarded: bool,
     ) {
         let Opening { request, key, mut slots, need } = opening;
-        let reserve = turn.config.reads_only_needed().then(|| Reserve::hold_back(&turn, &mut slots, &need));
+        let hold_back = || Reserve::hold_back(&turn, &mut slots, &need, &self.latencies);
+        let reserve = turn.config.reads_only_needed().then(hold_back);
         slots.note_fallbacks(&mut turn, request);
         let from = turn.me;
         let own = slots.is_asked(from).then(|| disk.held(turn.rules(), &key));
@@ -38,6 +39,7 @@ impl Coordinator {
             self.get_answer(&mut turn, disk, me, request, from, own);
         }
         self.ask_reserve(&mut turn, request);
+        self.plan_speculation(&turn, request);
     }
 
     pub(in crate::node) fn on_read_reply(
@@ -52,6 +54,7 @@ impl Coordinator {
         match self.pending.get(&request).map(Arc::as_ref) {
             None => turn.ignore(Kind::ReadReply, from, request, Ignored::NoSuchRequest),
             Some(Pending { work: Work::Get(_), .. }) => {
+                self.time_reply(&turn, request, from);
                 self.get_answer(&mut turn, disk, me, request, from, versions);
             }
             Some(Pending { work: Work::Put(_), .. }) => {
@@ -105,7 +108,9 @@ impl Coordinator {
         let Some(returned) = reads.returned.clone() else { return };
         if !pending.answered {
             if pending.read_repair == ReadRepair::Blocking {
-                for to in reads.ask_lagging(turn.rules(), &pending.slots) {
+                let lagging = reads.ask_lagging(turn.rules(), &pending.slots);
+                let sends_repair = lagging.iter().any(|to| *to != turn.me);
+                for to in lagging {
                     repair(turn, disk, (request, &pending.key), to, &returned, true);
                     if to == turn.me {
                         reads.repaired(turn.rules(), to);
@@ -115,12 +120,18 @@ impl Coordinator {
                 }
                 let (have, need) = pending.holders(turn);
                 if have < need {
+                    if sends_repair {
+                        self.plan_speculation(turn, request);
+                    }
                     return;
                 }
             }
             pending.answer(turn, request, Outcome::Found(returned));
             if let Some(half_time) = pending.half_time.take() {
                 self.wakes.remove(&(half_time, request, Due::HalfTime));
+            }
+            if let Some(slow_at) = pending.slow_at.take() {
+                self.wakes.remove(&(slow_at, request, Due::SlowRead));
             }
         }
         if pending.complete() {

@@ -5,7 +5,7 @@ use super::super::outbox::Outcome;
 use super::*;
 use crate::config::{Detector, Quorum};
 use crate::ring::{Centre, Member};
-use crate::{Level, ReadFanout};
+use crate::{Level, ReadFanout, RuleSet};
 
 const HALF_TIME: Span = Span::from_millis(125);
 
@@ -230,4 +230,75 @@ fn a_level_asks_the_own_datacenter_first_and_others_only_if_it_needs_them() {
             assert_eq!(reads(&bench), finally, "{level:?}");
         }
     }
+}
+
+const ROUND_TRIP: Span = Span::from_millis(2);
+const TICK: Span = Span::from_micros(1);
+
+/// Five replicas under Cassandra's rules, with blocking read repair.
+fn speculating(r: u32) -> Bench {
+    let config = Config {
+        n: 5,
+        r,
+        w: 1,
+        read_repair: ReadRepair::Blocking,
+        rules: RuleSet::Cassandra,
+        ..Config::bare()
+    };
+    let mut bench = bench_in(&[], &config);
+    for node in &mut bench.nodes {
+        node.expect_round_trips(RoundTrips { local: ROUND_TRIP, remote: ROUND_TRIP });
+    }
+    bench
+}
+
+#[test]
+fn a_get_that_is_strictly_slower_than_the_percentile_asks_one_further_replica_once() {
+    let mut bench = speculating(3);
+    bench.ask(0, 1, Ask::Get);
+    bench.pass(ROUND_TRIP);
+    assert_eq!(bench.reads(), [1, 2]);
+    bench.pass(TICK);
+    assert_eq!(bench.reads(), [1, 2, 3]);
+    bench.pass(Span::from_millis(200));
+    assert_eq!(bench.reads(), [1, 2, 3]);
+}
+
+#[test]
+fn without_the_round_trip_of_its_network_a_node_begins_with_half_the_timeout() {
+    let mut bench = bench_in(&[], &Config { rules: RuleSet::Cassandra, ..Config::bare() });
+    bench.ask(0, 1, Ask::Get);
+    let due = bench.nodes[bench.list[0].index()].next_wake();
+    assert_eq!(due, Some((Time::ZERO + HALF_TIME + TICK, Wake::SlowRead(RequestId(1)))));
+}
+
+#[test]
+fn a_silent_blocking_repair_is_replaced_even_after_a_speculative_retry() {
+    let mut bench = speculating(2).with_lone_write(0);
+    bench.ask(0, 2, Ask::Get);
+    bench.pass(ROUND_TRIP + TICK);
+    bench.reply(2);
+    assert_eq!((bench.reads(), bench.sent(Kind::Repair).len()), (Vec::from([1]), 1));
+    bench.wire.clear();
+    bench.pass(ROUND_TRIP + TICK);
+    assert_eq!(bench.reads(), [3]);
+    bench.deliver_all();
+    assert_eq!(bench.found(2), ["milk"]);
+}
+
+#[test]
+fn a_replica_that_was_slow_is_asked_last_until_it_is_forgotten() {
+    let mut bench = speculating(2);
+    bench.ask(0, 1, Ask::Get);
+    bench.pass(ROUND_TRIP + TICK);
+    bench.pass(ROUND_TRIP);
+    bench.reply(2);
+    bench.pass(Span::from_millis(50));
+    bench.reply(1);
+    bench.ask(0, 2, Ask::Get);
+    assert_eq!(bench.reads(), [2]);
+    bench.deliver_all();
+    bench.pass(Span::from_secs(600));
+    bench.ask(0, 3, Ask::Get);
+    assert_eq!(bench.reads(), [1]);
 }

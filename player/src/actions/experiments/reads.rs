@@ -79,17 +79,18 @@ pub(super) fn read_repair(rehearsal: &mut Rehearsal, key: &Key) -> Result<(), St
     if reads_only_needed && snapshot.config.reads().of(snapshot.config.n) == 1 {
         return Err("A get that reads a single replica repairs none. Raise R first.".to_owned());
     }
-    let (via, stale) = match replicas[..] {
-        [via, ref others @ ..] if reads_only_needed && let [next, ..] = *others => {
-            // Such a get repairs only what it reads, and it reads its own datacenter first.
-            let is_near = |node: &NodeId| rehearsal.setup().centre(*node) == rehearsal.setup().centre(via);
-            (via, others.iter().copied().find(is_near).unwrap_or(next))
+    let (via, candidates) = match replicas[..] {
+        [via, ref others @ ..] if reads_only_needed && !others.is_empty() => {
+            // Such a get repairs only what it reads: its own datacenter first, and there possibly the replicas that have been fast.
+            let mut others = others.to_vec();
+            others.sort_by_key(|node| rehearsal.setup().centre(*node) != rehearsal.setup().centre(via));
+            (via, others)
         }
-        [via, .., stale] => (via, stale),
+        [via, .., stale] => (via, vec![stale]),
         _ => return Err(needs_two(&snapshot, "A read repair")),
     };
     // The coordinator's hint may repair the replica first, so retry with its replays dropped for longer.
-    for timeouts in [1, 4] {
+    for (stale, timeouts) in candidates.into_iter().flat_map(|stale| [(stale, 1), (stale, 4)]) {
         let mut attempt = rehearsal.fork();
         let put = attempt.put(Race::WRITER, via, key, attempt.context(key, via, &snapshot))?;
         let deadline = attempt.here().at + snapshot.config.timeout.times(timeouts);

@@ -209,7 +209,14 @@ impl Rehearsal {
     }
 
     fn operation(&self, client: &str, via: NodeId, key: &Key, kind: OperationKind) -> Operation {
-        Operation { id: self.recording.next_op_id(), client: client.to_owned(), via, key: key.clone(), kind }
+        Operation {
+            id: self.recording.next_op_id(),
+            client: client.to_owned(),
+            via,
+            chooses_node: false,
+            key: key.clone(),
+            kind,
+        }
     }
 
     pub(super) fn send(&mut self, operation: Operation) -> Result<RequestId, String> {

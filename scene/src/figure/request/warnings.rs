@@ -12,8 +12,8 @@ use crate::narration::text;
 use crate::views::StageView;
 use ringside_core::Time;
 use ringside_sim::look::Look;
-use ringside_sim::warnings::{differences, routing};
-use ringside_sim::{Recording, ScenarioFile, Snapshot, What};
+use ringside_sim::warnings::differences;
+use ringside_sim::{Recording, ScenarioFile, What};
 
 /// The sizes that a warning suggests for a figure that leaves something out, the smallest first.
 const SUGGESTED_SIZES: [(f64, f64); 6] =
@@ -170,12 +170,11 @@ impl Request {
 }
 
 impl Drawn<'_, '_> {
-    /// Where the run departs from real clients and stores.
+    /// Where the run departs from real stores.
     fn caveats(self) -> Vec<String> {
-        let of_run = |run: &Recording, now: &Snapshot| [routing(run, now), differences(run, now)].concat();
         match self {
-            Self::One(scene) => of_run(scene.view.recording, scene.view.snapshot),
-            Self::Pair(pair) => pair.warnings(of_run),
+            Self::One(scene) => differences(scene.view.recording, scene.view.snapshot),
+            Self::Pair(pair) => pair.warnings(differences),
         }
     }
 

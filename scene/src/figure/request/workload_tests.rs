@@ -158,14 +158,14 @@ fn a_later_join_does_not_hide_the_lost_writes_of_a_compared_side() {
 }
 
 #[test]
-fn an_author_is_warned_of_roaming_clients_and_can_compare_them_with_local_ones() {
+fn a_lost_datacenter_fails_the_requests_of_its_clients_unless_they_roam() {
     let story =
         "cluster = { preset = 'cassandra', centres = { east = ['A', 'B', 'C'], west = ['D', 'E', 'F'] } }
         step = [{ crash = 'west', at = '1s' }, { at = '0s', workload = { rate = 20, for = '2s' } }]";
-    let warnings = request(&[]).warnings(&mut open(story)).unwrap();
-    assert!(warnings.iter().any(|warning| warning.contains("client_routing = \"local\"")), "{warnings:?}");
-    for wanted in ["Client routing = any", "0 failed", "10 of 40 failed"] {
-        assert_draws(story, &[("versus", "client_routing=local")], wanted);
+    let roaming = story.replace("centres", "client_routing = 'any', centres");
+    assert_eq!(request(&[]).warnings(&mut open(&roaming)).unwrap(), [""; 0]);
+    for wanted in ["Client routing = any", "0 failed", "of 40 failed"] {
+        assert_draws(story, &[("versus", "client_routing=any")], wanted);
     }
 }
 

@@ -286,8 +286,9 @@ fn workload(view: &View<'_>, load: &Workload) -> Sentence {
         (gets, of) => format!("On average, {gets} of {of} requests are gets."),
     };
     let spread = if load.zipf.is_some() { ", some far more often than others" } else { "" };
-    let nodes = if homes.len() > 1 { "live nodes of their own datacenters" } else { "live nodes" };
-    let rest = format!("They ask {nodes} for {keys}{spread}. {gets}");
+    let nodes = if view.setup().clients_ask_replicas() { "live replicas" } else { "live nodes" };
+    let place = if homes.len() > 1 { " of their own datacenters" } else { "" };
+    let rest = format!("They ask {nodes}{place} for {keys}{spread}. {gets}");
     Sentence { lead, rest }
 }
 

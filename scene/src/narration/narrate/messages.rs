@@ -257,7 +257,7 @@ pub(super) fn waits(view: &View<'_>, record: &MessageRecord) -> Sentence {
     let kind = text::message(view.trace(), &envelope.message);
     Sentence::new(
         format!("The {kind} from {from} to {to} arrives and waits."),
-        format!("{to} is paused and will process it when it resumes."),
+        format!("{to} is paused, and processes nothing until it resumes."),
     )
 }
 
@@ -271,11 +271,16 @@ pub(super) fn lost(view: &View<'_>, record: &MessageRecord, loss: Loss) -> Sente
         Loss::Dropped => "It was set to be dropped.".to_owned(),
         Loss::Down => format!("{to} is down."),
         Loss::Corrupted => format!("{to} discarded it: bad checksum."),
+        Loss::Expired => {
+            format!("{to} discarded it: it is older than the timeout of {}.", view.snapshot.config.timeout)
+        }
     };
     let then = match envelope.message.kind() {
         // Two losses have no consequence to name. A sender that is down waits for nothing. A probe needs only one reply, which any
         // other replica can give.
         _ if !view.is_up(envelope.from) || is_probe(view.trace(), record) => String::new(),
+        // The coordinator has stopped waiting by now.
+        Kind::Write | Kind::Read if loss == Loss::Expired => String::new(),
         Kind::Write => format!(" {from} will wait for an ack that never comes."),
         Kind::WriteAck => format!(" {from} has the write, but {to} does not know that."),
         Kind::Read => format!(" {from} will wait for an answer that never comes."),

@@ -8,6 +8,11 @@ use ringside_core::{Envelope, Kind, NodeId, Note, Outcome, Refusal, RequestId};
 use ringside_sim::trace::OpKind;
 use ringside_sim::{Event, NodeState, Op, Operation};
 
+/// Why a get [asks a further replica](further_read): under Dynamo's rules, and under Cassandra's.
+pub(super) const HALF_TIME: &str = "Half of the time that was left has passed without enough answers.";
+pub(super) const SLOW_READ: &str =
+    "The get has taken longer than 99 % of reads do, so this is a speculative retry.";
+
 /// What an operation asks, as an infinitive: `put cart = milk`.
 pub(super) fn asks(view: &View<'_>, operation: &Operation) -> String {
     let key = text::typed(operation.key.as_str());
@@ -59,6 +64,15 @@ pub(super) fn took(view: &View<'_>, event: &Event, node: NodeId, request: Reques
     let Some(op) = view.trace().op(request) else { return Sentence::default() };
     let lead = format!("{} processes {}, which was queued.", view.name(node), named(op));
     Sentence { lead, rest: String::new() }.and(&taken(view, event, node, op))
+}
+
+/// Narrates how a resumed node discards a request that was queued for too long.
+pub(super) fn expired(view: &View<'_>, node: NodeId, request: RequestId) -> Sentence {
+    let Some(op) = view.trace().op(request) else { return Sentence::default() };
+    Sentence::new(
+        format!("{} discards {}, which was queued.", view.name(node), named(op)),
+        format!("It is older than the timeout of {}.", view.snapshot.config.timeout),
+    )
 }
 
 /// What a node does with a request that has just reached it, in sentences.
@@ -262,7 +276,7 @@ pub(super) fn timeout(view: &View<'_>, event: &Event, node: NodeId, request: Req
 }
 
 /// Narrates the timer of a get that still lacks answers after half of its remaining time, and so asks further replicas.
-pub(super) fn half_timeout(view: &View<'_>, event: &Event, node: NodeId, get: &Op) -> Sentence {
+pub(super) fn further_read(view: &View<'_>, event: &Event, node: NodeId, get: &Op, why: &str) -> Sentence {
     let name = view.name(node);
     let further = asked_in(view.trace(), event, get);
     if further.is_empty() {
@@ -272,8 +286,7 @@ pub(super) fn half_timeout(view: &View<'_>, event: &Event, node: NodeId, get: &O
         );
     }
     let lead = format!("{name} also asks {} for {}.", text::nodes(view, &further), named(get));
-    let rest = "Half of the time that was left has passed without enough answers.";
-    Sentence::new(lead, format!("{rest}{}", fallbacks(view, event, node)))
+    Sentence::new(lead, format!("{why}{}", fallbacks(view, event, node)))
 }
 
 /// A sentence that names the replica that a get asks in this event, after another has declined to serve the key. Empty if it asks

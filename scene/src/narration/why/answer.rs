@@ -2,6 +2,7 @@
 
 use super::{aside, at, chain, held_since, missed};
 use crate::View;
+use crate::facts::client::has_expired;
 use crate::facts::delivery::{discards, has_stored};
 use crate::facts::probe::probed;
 use crate::facts::progress::{Answered, Progress, Slot};
@@ -382,6 +383,11 @@ fn without_coordinator(view: &View<'_>, op: &Op) -> Vec<String> {
                 }
                 None if view.state(op.via) == NodeState::Paused => {
                     sentences.push(format!("{via} is paused, so the request waits."));
+                }
+                None if has_expired(view, op) => {
+                    sentences.push(format!(
+                        "The request waited while {via} was paused, and {via} then discarded it as too old."
+                    ));
                 }
                 None => {
                     sentences.push(format!("The request that reached {via} has no coordinator."));

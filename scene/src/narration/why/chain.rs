@@ -54,7 +54,7 @@ fn cause_of(view: &View<'_>, position: u64, sentences: &mut Vec<String>) -> Opti
             sentences.push(format!("The {}.", lost(view, record, *loss, position)));
             Some(record.sent_at)
         }
-        What::Took(node, request) => {
+        What::Took(node, request) | What::Expired(node, request) => {
             sentences.push(format!("The request had waited while {} was paused.", view.name(*node)));
             started(view, *request)
         }
@@ -93,6 +93,9 @@ fn woke(view: &View<'_>, node: NodeId, wake: Wake, sentences: &mut Vec<String>) 
             let at_least = if is_get { "at least " } else { "" };
             let said = format!("{name} had waited for {at_least}half the timeout of {limit}.");
             (said, coordinated(view, request))
+        }
+        Wake::SlowRead(request) => {
+            (format!("{name} had waited for longer than 99 % of reads take."), coordinated(view, request))
         }
         Wake::Gossip => (every("gossips with a peer", config.gossip), None),
         Wake::AntiEntropy => (every("compares its replicas with those of a peer", config.anti_entropy), None),
@@ -142,7 +145,7 @@ pub(super) fn lost(view: &View<'_>, record: &MessageRecord, loss: Loss, position
     let from = record.envelope.from;
     let to = record.envelope.to;
     let act = match loss {
-        Loss::Chance => None,
+        Loss::Chance | Loss::Expired => None,
         Loss::Cut => latest_action(view, position, |act| {
             if let Act::Link(change) = act {
                 return change.cut == Some(true) && (change.from, change.to) == (from, to);
@@ -165,6 +168,7 @@ pub(super) fn lost(view: &View<'_>, record: &MessageRecord, loss: Loss, position
         (Loss::Down, None) => format!(", since {to} was down"),
         (Loss::Dropped, None) => ", since it was set to be dropped".to_owned(),
         (Loss::Corrupted, None) => ", since it was corrupted".to_owned(),
+        (Loss::Expired, None) => format!(", since it was older than the timeout when {to} came to handle it"),
     };
     format!("{kind} from {from} to {to} was lost{why}")
 }

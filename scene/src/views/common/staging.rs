@@ -114,8 +114,7 @@ impl<'a> Staging<'a> {
         if let Some(op) = staging.request.filter(|_| scene.has_durations) {
             let at_the_end =
                 Scene { view: View { position: staging.last_position(view), ..*view }, ..*scene };
-            // A card has no room to say that Cassandra would retry sooner, so it leaves such a duration to the caption.
-            staging.duration = at_the_end.lag(op).filter(|lag| !lag.has_late_retry).map(|lag| lag.took);
+            staging.duration = at_the_end.lag(op).map(|lag| lag.took);
         }
         if staging.request.is_none() {
             staging.tidings = scene.tidings();

@@ -531,7 +531,7 @@ fn a_clock_that_is_corrected_has_a_band_while_it_is_wrong() {
 fn a_message_that_outlasts_the_right_side_is_drawn_to_its_time() {
     let mut left = run("ringside = 2
         data = { k = 'v' }
-        cluster = { preset = 'cassandra', timeout = '2s', gossip = 'off', r = 'quorum' }
+        cluster = { preset = 'cassandra', rules = 'dynamo', timeout = '2s', gossip = 'off', r = 'quorum' }
         ring = { tokens = { A = 10, B = 40, C = 70 }, keys = { k = 0 } }
         step = [{ slow = { node = 'B', factor = 100 } }, { get = { key = 'k', via = 'A' } }]");
     let comparison = crate::compare::Comparison::new(&mut left.recording, 0, Some("timeout=40ms")).unwrap();

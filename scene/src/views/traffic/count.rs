@@ -154,22 +154,13 @@ impl<'v, 'a> Count<'v, 'a> {
         if pending > 0 && all.width <= width { all } else { ended(size).shrunk_to(width) }
     }
 
-    /// What the counts hide: writes that were ok and are gone, writes that failed and may be there, and latencies that are not
-    /// Cassandra's.
+    /// What the counts hide: writes that were ok and are gone, and writes that failed and may be there.
     fn remarks(&self, width: f64) -> Vec<Row> {
         const DISCARDED: label::Noun = ["1 concurrent write discarded", "{n} concurrent writes discarded"];
         const UNKNOWN: label::Noun =
             ["1 failed put may have taken effect", "{n} failed puts may have taken effect"];
-        const LATE: label::Noun = [
-            "1 get waited half the timeout to retry; Cassandra retries sooner",
-            "{n} gets waited half the timeout to retry; Cassandra retries sooner",
-        ];
         let Toll { traffic, losses, .. } = &self.toll;
-        let counted = [
-            (losses.discarded, DISCARDED),
-            (traffic.unknown_puts(), UNKNOWN),
-            (traffic.late_retries(), LATE),
-        ];
+        let counted = [(losses.discarded, DISCARDED), (traffic.unknown_puts(), UNKNOWN)];
         let counted = counted.into_iter().filter(|(number, _)| *number > 0);
         let all =
             self.split_brain().into_iter().chain(counted.map(|(number, noun)| self.view.count(number, noun)));

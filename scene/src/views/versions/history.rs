@@ -59,13 +59,18 @@ fn node_count(view: &View<'_>, nodes: &[NodeId]) -> String {
 }
 
 impl Write<'_> {
-    /// The write's client and coordinator, such as `Alice, via A`.
+    /// The write's client and the node that stamped it, or else its coordinator, such as `Alice, via A`.
     fn writer(&self, view: &View<'_>) -> String {
-        let node = self.op.dot.map_or("", |(dot, _)| view.name(dot.actor.node));
+        let node = self.origin(view);
         match self.client(view) {
             Some(client) => view.say("{client}, via {node}", &[client, node]),
             None => view.say("via {node}", &[node]),
         }
+    }
+
+    fn origin<'s>(&self, view: &View<'s>) -> &'s str {
+        let stamped = self.op.stamp.as_ref().map(|stamp| stamp.node);
+        stamped.or(self.op.dot.map(|(dot, _)| dot.actor.node)).map_or("", |node| view.name(node))
     }
 
     /// The write's client, if the story has given it a name.
@@ -74,12 +79,12 @@ impl Write<'_> {
         (Client::of(name) == Client::Named && !self.op.is_preloaded()).then_some(name)
     }
 
-    /// The offset of the coordinator's wall clock at this write, such as `clock +5 min`; `None` if the clock was right to
+    /// The offset of the wall clock that stamped this write, such as `clock +5 min`; `None` if the clock was right to
     /// within 1 ms.
     fn clock_offset_label(&self, view: &View<'_>) -> Option<String> {
         /// The smallest offset that is shown, in µs.
         const LEAST: u64 = 1_000;
-        let offset = self.timestamp.and_then(|_| view.recording.write_order().skew(self.op))?;
+        let offset = self.op.stamp.as_ref()?.skew;
         let amount = Some(offset.unsigned_abs()).filter(|amount| *amount >= LEAST)?;
         let sign = if offset > 0 { '+' } else { '−' };
         Some(view.say("clock {offset}", &[&format!("{sign}{}", text::rounded(Span::from_micros(amount)))]))

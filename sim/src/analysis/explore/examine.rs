@@ -11,7 +11,7 @@ use crate::model::scenario::ScenarioFile;
 use crate::recording::Recording;
 use crate::support::rng::{Purpose, Rng};
 use crate::world::World;
-use ringside_core::Span;
+use ringside_core::{Span, Wake};
 use std::any::Any;
 use std::collections::BTreeMap;
 use std::fmt;
@@ -185,8 +185,10 @@ fn hits(recording: &Recording) -> BTreeMap<&'static str, u64> {
             What::Act { act, .. } => act.name(),
             What::Lost(_, loss) => lost(*loss),
             What::GaveUp(_) => "client gave up",
+            What::Expired(..) => "request expired",
             What::Asked(..) => "request of a workload",
             What::Waits(_) => "waited for a paused node",
+            What::Woke(_, Wake::SlowRead(_)) => "speculative retry",
             What::Delivered(_) | What::Woke(..) | What::Took(..) => continue,
         };
         *hits.entry(name).or_default() += 1;
@@ -207,5 +209,6 @@ const fn lost(why: Loss) -> &'static str {
         Loss::Dropped => "lost to a drop",
         Loss::Corrupted => "lost to a wrong checksum",
         Loss::Down => "lost to a node down",
+        Loss::Expired => "lost to expiry",
     }
 }

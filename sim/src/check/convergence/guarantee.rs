@@ -110,7 +110,7 @@ impl LastingFaults {
                 }
                 What::Asked(..) => faults.last = event.at,
                 What::Delivered(_) | What::Waits(_) | What::Took(..) => {}
-                What::Lost(..) | What::Woke(..) | What::GaveUp(_) => {}
+                What::Lost(..) | What::Woke(..) | What::GaveUp(_) | What::Expired(..) => {}
             }
         }
         let is_injected = |loss| matches!(loss, Loss::Dropped | Loss::Corrupted);

@@ -27,6 +27,11 @@ impl Asked {
     pub(crate) fn new(level: Level, home: Option<usize>) -> Self {
         Self { level, home: home.filter(|_| level.is_local()) }
     }
+
+    /// Whether a client that stays in one datacenter can send both requests.
+    pub(super) fn may_share_client(self, other: Self) -> bool {
+        self.home.zip(other.home).is_none_or(|(one, other)| one == other)
+    }
 }
 
 /// The replicas of a key, by datacenter. A cluster without datacenters is a single one.

@@ -23,6 +23,8 @@ pub struct Settings<'a> {
     own_writes: BTreeSet<Level>,
     /// Whether some node is outside the ring for a time. Clients can still send requests to such a node.
     has_outsiders: bool,
+    /// Whether requests are compared only with those of the same client, which stays in its datacenter.
+    pub(super) is_one_client: bool,
 }
 
 impl<'a> Settings<'a> {
@@ -38,6 +40,7 @@ impl<'a> Settings<'a> {
             own_reads: BTreeSet::new(),
             own_writes: BTreeSet::new(),
             has_outsiders: ring.members().len() < setup.names.len(),
+            is_one_client: false,
         }
     }
 
@@ -69,7 +72,13 @@ impl<'a> Settings<'a> {
             own_writes,
             has_outsiders: setup.joiners > 0
                 || snapshot.plan.log().iter().any(|change| !matches!(change, Change::Replicas(_))),
+            is_one_client: false,
         }
+    }
+
+    /// These settings, as they apply to the requests of one client that stays in its datacenter.
+    pub(super) fn of_one_client(self) -> Self {
+        Self { is_one_client: true, ..self }
     }
 
     /// The settings that came into force last.
@@ -174,7 +183,11 @@ impl<'a> Settings<'a> {
             earlier.extend(requests(self, config));
             let replicas = self.replicas(config);
             for get in self.gets(config) {
-                fewest = earlier.iter().map(|request| replicas.shared(get, *request)).fold(fewest, u32::min);
+                fewest = earlier
+                    .iter()
+                    .filter(|request| self.compares(get, **request))
+                    .map(|request| replicas.shared(get, *request))
+                    .fold(fewest, u32::min);
             }
         }
         fewest
@@ -205,7 +218,12 @@ impl<'a> Settings<'a> {
         }
         let mut gets = BTreeSet::new();
         self.configs.iter().for_each(|config| gets.extend(self.gets(config)));
-        gets.len() <= 1
+        gets.iter().all(|get| gets.iter().all(|other| get == other || !self.compares(*get, *other)))
+    }
+
+    /// Whether the property relates two such requests.
+    fn compares(&self, one: Asked, other: Asked) -> bool {
+        !self.is_one_client || one.may_share_client(other)
     }
 
     /// Whether a get asks only the replicas that it needs, and so repairs no others.

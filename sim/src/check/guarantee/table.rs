@@ -15,6 +15,27 @@ impl Settings<'_> {
     /// What can break a property under these settings.
     #[must_use]
     pub fn guarantee(&self, property: Claim) -> Guarantee {
+        let anywhere = self.row(property);
+        if !matches!(property, Claim::ReadYourWrites | Claim::MonotonicReads)
+            || !self.setup.has_local_clients()
+        {
+            return anywhere;
+        }
+        // These properties relate only the requests of one client.
+        let mut at_home = self.clone().of_one_client().row(property);
+        if at_home.risks != anywhere.risks {
+            let threat = Threat::MovedClient;
+            at_home.risks.push(Risk {
+                threat,
+                fault: NOT_TRIED,
+                reason: threat.reason(),
+                has_occurred: false,
+            });
+        }
+        at_home
+    }
+
+    fn row(&self, property: Claim) -> Guarantee {
         let mut row = Row { settings: self, property, risks: Vec::new() };
         let basis = match property {
             Claim::FreshReads | Claim::ReadYourWrites => row.fresh_reads(),
@@ -50,6 +71,11 @@ impl Row<'_> {
             "the read and write levels overlap"
         };
         let quorums = if self.lacks_replicas() { "the quorums overlap" } else { quorums };
+        if self.settings.is_one_client {
+            return format!(
+                "{quorums} in a client's datacenter, so its gets see its own acknowledged writes"
+            );
+        }
         format!("{quorums}, so every get sees the writes acknowledged before it")
     }
 
@@ -248,15 +274,9 @@ impl Row<'_> {
     }
 
     fn ordered_timestamps(&mut self) {
-        let late_write = if !self.settings.forwards() {
-            // Without forwarding, only a paused node can stamp a write after its timeout.
-            NOT_TRIED
-        } else if self.settings.forwards_can_be_late() {
-            ANY_TIME
-        } else {
-            Some(Fault::Partition)
-        };
-        self.add(Threat::LateWrite, late_write);
+        if !self.settings.setup.clients_stamp_writes() {
+            self.add(Threat::LateWrite, self.late_write());
+        }
         self.add(Threat::WrongClock, Some(Fault::Clock));
         self.add(Threat::EqualTimestamps, NOT_TRIED);
     }
@@ -344,6 +364,18 @@ impl Row<'_> {
     /// The mildest fault class that can lose a message.
     fn lost_message(&self) -> Option<Fault> {
         if self.settings.loses_messages() { ANY_TIME } else { Some(Fault::Loss) }
+    }
+
+    /// The mildest fault class that can make a coordinator stamp a write after its timeout.
+    fn late_write(&self) -> Option<Fault> {
+        if !self.settings.forwards() {
+            // Without forwarding, only a paused node can do that.
+            NOT_TRIED
+        } else if self.settings.forwards_can_be_late() {
+            ANY_TIME
+        } else {
+            Some(Fault::Partition)
+        }
     }
 
     /// The mildest fault class that can make a hint expire.

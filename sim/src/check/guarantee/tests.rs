@@ -187,7 +187,8 @@ fn such_gets_may_differ_in_level_as_long_as_any_two_overlap() {
     ] {
         assert_eq!((&*monotonic(overlapping), &*monotonic(disjoint)), (READS_HOLD, DISJOINT));
     }
-    let across = |level| of(Claim::MonotonicReads, &[TWO_DATACENTERS, BLOCKING, NEEDED, level]);
+    let roaming = "client_routing = 'any'";
+    let across = |level| of(Claim::MonotonicReads, &[TWO_DATACENTERS, roaming, BLOCKING, NEEDED, level]);
     assert_eq!(across("r = 'local-quorum'"), DISJOINT);
     assert_eq!(across("r = 'each-quorum'"), READS_HOLD);
     assert_eq!(across("r = 'quorum'"), READS_HOLD);
@@ -222,4 +223,35 @@ fn a_read_goes_back_if_two_gets_read_different_replicas() {
     assert_eq!((all.verdict, all.owed), (crate::model::claim::Verdict::Holds, true));
     assert_eq!((needed.verdict, needed.owed), (crate::model::claim::Verdict::Broken, false));
     assert!(needed.why.contains("op2 repaired only the replicas that it read"), "{}", needed.why);
+}
+
+#[test]
+fn local_clients_read_their_writes_at_a_local_level_unless_a_step_moves_them() {
+    let local = [TWO_DATACENTERS, STRICT, "r = 'local-quorum'\nw = 'local-quorum'\nread_repair = 'blocking'"];
+    let roaming = [&local[..], &["client_routing = 'any'"]].concat();
+    let unless_moved =
+        "guaranteed unless a disk is lost, the ring changes, or a client changes its datacenter";
+    for property in [Claim::ReadYourWrites, Claim::MonotonicReads] {
+        assert_eq!(
+            after(property, &local, "{ get = { key = 'k', via = 'D', client = 'bob' } }"),
+            unless_moved
+        );
+        assert_eq!(
+            after(property, &local, "{ get = { key = 'k', via = 'D' } }"),
+            format!("{unless_moved} (occurred)")
+        );
+        assert!(of(property, &roaming).starts_with("not guaranteed"));
+    }
+    assert!(of(Claim::FreshReads, &local).starts_with("not guaranteed"));
+    assert_eq!(
+        of(Claim::ReadYourWrites, &[TWO_DATACENTERS, STRICT, "r = 'quorum'\nw = 'quorum'"]),
+        "guaranteed unless 2 disks are lost or the ring changes"
+    );
+}
+
+#[test]
+fn no_write_gets_a_late_timestamp_under_cassandras_rules() {
+    let is_late =
+        |rules| of(Claim::FreshReads, &[STRICT, "versions = 'lww'", rules]).contains("after its timeout");
+    assert!(is_late("rules = 'dynamo'") && !is_late("rules = 'cassandra'"));
 }

@@ -66,6 +66,8 @@ pub enum Threat {
     DisjointReads,
     /// A leaving replica hands a write to the fallback that also acknowledged it, and that node's disk is then lost.
     MergedCopies,
+    /// A client that should stay in its datacenter sends requests for a key through two.
+    MovedClient,
 }
 
 impl Threat {
@@ -98,6 +100,7 @@ impl Threat {
             Self::EqualTimestamps => "two writes get the same timestamp",
             Self::ForgottenRing => "a node loses data around a ring change",
             Self::MergedCopies => "a leave puts two copies on one disk that is then lost",
+            Self::MovedClient => "a client changes its datacenter",
             Self::ExpiredHint => "a hint expires",
             Self::CollectedTombstone => "a tombstone is collected",
             Self::RingChange => "the ring changes",
@@ -146,6 +149,7 @@ impl Threat {
             Self::MergedCopies => {
                 "a leaving replica can hand a write to the fallback that has its other copy"
             }
+            Self::MovedClient => "a local level covers only the requests of one datacenter",
             Self::ExpiredHint => "hints count towards W, and they expire",
             Self::CollectedTombstone => "deleted data can come back once its tombstone is collected",
             Self::RingChange => "ranges can move to other replicas",

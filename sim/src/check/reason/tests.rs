@@ -18,6 +18,7 @@ use crate::model::claim::Claim;
 use crate::model::scenario::{Scenario, ScenarioFile};
 use crate::model::vocabulary::ConfigChange;
 use crate::recording::Recording;
+use crate::support::clock::Timestamp;
 use ringside_core::{Change, Counters, Key, Note, Quorum, ReadRepair, Versions};
 use std::path::Path;
 
@@ -179,9 +180,11 @@ impl Facts<'_> {
         let order = self.recording.write_order();
         let is_true = match why {
             Misorder::WrongClock(write) => {
-                let stamped = self.recording.trace().time_of(self.op(write).dot.unwrap().1);
-                [loser.request, winner.request].contains(&write)
-                    && order.timestamp(self.op(write)) != Some(stamped)
+                let write_op = self.op(write);
+                let by_client = self.recording.setup().clients_stamp_writes();
+                let position = if by_client { write_op.start_at } else { write_op.dot.unwrap().1 };
+                let stamped = Timestamp(self.recording.trace().time_of(position).as_signed_micros());
+                [loser.request, winner.request].contains(&write) && order.timestamp(write_op) != Some(stamped)
             }
             Misorder::LateWrite => winner.end.as_ref().unwrap().position < winner.dot.unwrap().1,
             Misorder::Tie => order.timestamp(loser) == order.timestamp(winner),
@@ -424,7 +427,14 @@ fn manual_settings_before_any_request_guarantee_the_same_as_a_file() {
         let (id, client, via) = (run.next_op_id(), "client".to_owned(), NodeId(0));
         does(
             run,
-            Act::Operation(Operation { id, client, via, key: Key::new("cart"), kind: OperationKind::Get }),
+            Act::Operation(Operation {
+                id,
+                client,
+                via,
+                chooses_node: false,
+                key: Key::new("cart"),
+                kind: OperationKind::Get,
+            }),
         )
     };
     let guaranteed = |run: &Recording| checked(run, Claim::ReadYourWrites).owed;

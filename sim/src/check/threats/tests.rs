@@ -55,23 +55,25 @@ fn monotonic_reads_do_not_depend_on_w() {
 
 #[test]
 fn last_write_wins_guarantees_reads_while_timestamps_follow_the_order_of_writes() {
-    let story = |second_begins| {
+    let with_skew = |second_begins, skewed: Option<&str>| {
         let mut story = Story::new();
+        if let Some(node) = skewed {
+            story.act(1, Act::Skew { node: story.node(node), by: -9 });
+        }
         let versions = Versions::LastWriteWins;
         story.config(Config { versions, r: 2, w: 2, read_repair: ReadRepair::Blocking, ..Config::bare() });
         story.put("w1", "alice", "A", "milk").at(2, 4).ok();
         story.put("w2", "bob", "B", "eggs").at(second_begins, 6).ok();
         story
     };
+    let story = |second_begins| with_skew(second_begins, None);
     let (reads, always) =
         (&["fresh-reads", "read-your-writes", "monotonic-reads", "linearizable"], &ALWAYS[2..4]);
     assert_eq!(owed(&story(5)), [reads, &["no-lost-writes"][..], always, &["no-resurrection"]].concat());
     assert_eq!(owed(&story(3)), [reads, always, &["no-resurrection"]].concat(), "concurrent writes");
     assert_eq!(owed(&story(2)), always, "equal timestamps");
     for (node, expected) in [("B", 2), ("C", 8)] {
-        let mut skewed = story(5);
-        skewed.act(1, Act::Skew { node: skewed.node(node), by: -9 });
-        assert_eq!(owed(&skewed).len(), expected, "a wrong clock at {node}");
+        assert_eq!(owed(&with_skew(5, Some(node))).len(), expected, "a wrong clock at {node}");
     }
 }
 

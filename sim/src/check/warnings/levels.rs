@@ -24,8 +24,9 @@ pub(super) fn unmet(setup: &Setup, snapshot: &Snapshot, members: &[NodeId]) -> V
         }
         let short =
             |centre: &&Centre| present(centre).min(centre.copies as usize) < level.of(centre.copies) as usize;
-        // `each-quorum` skips a datacenter without replicas. A local level still applies to that datacenter's own clients.
-        let mut asked = setup.centres.iter().filter(|centre| level.is_local() || centre.copies > 0);
+        // `each-quorum` skips a datacenter without replicas. So do clients that stay in one datacenter.
+        let asks_everywhere = level.is_local() && !setup.has_local_clients();
+        let mut asked = setup.centres.iter().filter(|centre| asks_everywhere || centre.copies > 0);
         let centre = asked.find(short)?;
         let has = match (centre.copies, present(centre)) {
             (0, _) => "no copies".to_owned(),
@@ -72,8 +73,10 @@ mod tests {
                 "W = all cannot be met: there are nodes for 4 copies of a key. Every put and every delete fails at that level."
             ]
         );
+        let no_copies = "n = { east = 3, west = 0 }\nr = \"local-one\"\nw = \"each-quorum\"";
+        assert_eq!(warnings(no_copies), Vec::<String>::new(), "no client lives in west");
         assert_eq!(
-            warnings("n = { east = 3, west = 0 }\nr = \"local-one\"\nw = \"each-quorum\""),
+            warnings(&format!("{no_copies}\nclient_routing = \"any\"")),
             [
                 "R = local-one cannot be met in west, which has no copies. Every get there fails at that level."
             ]

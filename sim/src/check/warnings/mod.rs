@@ -10,16 +10,13 @@ mod levels;
 mod members;
 pub mod refusal;
 mod repairs;
-mod routing;
 mod step_names;
-mod stopped_clock;
 mod unreached;
 mod unsuspected;
 pub mod waits;
 
 pub use differences::{compared_store, differences};
 pub use repairs::IncompleteRepair;
-pub use routing::routing;
 pub(crate) use step_names::named_steps;
 pub(crate) use unreached::not_begun;
 pub use unreached::{unreached_steps, unreached_summary};
@@ -34,16 +31,8 @@ use waits::Waits;
 type Kind = fn(&Recording, &Snapshot) -> Vec<String>;
 
 /// Every kind, in the order in which the warnings are reported.
-const KINDS: [Kind; 8] = [
-    assumed_factor,
-    cut_short,
-    members::warnings,
-    routing,
-    blocked,
-    stopped_clock::warnings,
-    unreached::warnings,
-    held::warnings,
-];
+const KINDS: [Kind; 6] =
+    [assumed_factor, cut_short, members::warnings, blocked, unreached::warnings, held::warnings];
 
 /// All warnings at the position of the snapshot, as sentences. Those about a lack of memory, steps never reached
 /// and held messages come only at the end of the run.

@@ -80,7 +80,7 @@ fn asked(setup: &Setup, trace: &Trace, what: &What) -> String {
         What::Woke(node, _) => format!("leave {}", name(node)),
         What::Delivered(id) => format!("leave {}", name(&trace.message(*id).envelope.to)),
         What::Act { .. } | What::Asked(..) | What::Took(..) => "leave".to_owned(),
-        What::Waits(_) | What::Lost(..) | What::GaveUp(_) => "leave".to_owned(),
+        What::Waits(_) | What::Lost(..) | What::GaveUp(_) | What::Expired(..) => "leave".to_owned(),
     }
 }
 

@@ -185,19 +185,3 @@ fn a_change_that_gossip_cannot_carry_is_named() {
         );
     }
 }
-
-#[test]
-fn a_write_that_a_clock_would_stamp_before_zero_is_warned_of() {
-    for (versions, at, is_warned) in [("lww", "1s", true), ("lww", "5s", false), ("dotted", "1s", false)] {
-        let recording = run(&format!(
-            "cluster = {{ nodes = 3, versions = '{versions}' }}
-            step = [{{ at = '0ms', skew = {{ node = 'B', by = '-5s' }} }}, {{ at = '{at}', put = {{ key = 'k', value = 'v', via = 'B' }} }}]"
-        ));
-        assert_eq!(
-            at_end(&recording).concat().contains("Begin the writes after 5 s"),
-            is_warned,
-            "{versions} at {at}"
-        );
-        assert_eq!(recording.snapshot(1).nodes[1].skew(Time::ZERO), -5_000_000);
-    }
-}

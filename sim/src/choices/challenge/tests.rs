@@ -39,7 +39,10 @@ fn it_survives_files_and_links_and_changes_no_run() {
         let file = file.unwrap();
         assert!(file.challenge().is_some());
         assert_eq!(ScenarioFile::parse(&file.to_toml()).as_ref(), Ok(&file));
-        assert_eq!(FileLink::parse(&FileLink::to(file.clone()).to_text()).unwrap().file, file);
+        assert_eq!(
+            FileLink::parse(&FileLink::to(file.clone()).to_text()).unwrap().file,
+            file.with_named_vias()
+        );
         assert_eq!(digest(&file), digest(&plain));
         assert_eq!(file.edited(|scenario| scenario.steps.clear()).challenge(), None, "its requests are gone");
     }

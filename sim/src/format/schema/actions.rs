@@ -32,7 +32,7 @@ fn request() -> Vec<Key> {
     vec![
         Key::new("id", Shape::Text, "\"w1\"", "The name of the operation.").or("`op1`, `op2` …"),
         Key::new("key", super::CONTENT, "\"cart\"", "The key."),
-        Key::new("via", NODE, "\"A\"", "The node that is asked.").or("the first replica"),
+        Key::new("via", NODE, "\"A\"", "The node that is asked.").or("the first live replica"),
         Key::new("client", Shape::Text, "\"alice\"", "The client that sends the request.").or("`client`"),
     ]
 }
@@ -97,7 +97,7 @@ pub fn node_faults() -> Vec<Key> {
             "skew",
             Shape::Table(skew),
             "{ node = \"A\", by = \"-50ms\" }",
-            "Makes its wall clock jump; jumps add up. A clock shows no time before 0, so after `-5s`, begin the writes at 5 s or later.",
+            "Makes its wall clock jump; jumps add up.",
         ),
         Key::new(
             "drift",

@@ -206,7 +206,14 @@ fn operations_have_names_clients_coordinators_and_contexts() {
     let walk: Vec<NodeId> =
         scenario.setup.ring().walk(hash::position(&Key::new("cart"))).map(|token| token.node).collect();
     let operation = |id: &str, client: &str, via, kind| {
-        Act::Operation(Operation { id: id.into(), client: client.into(), via, key: Key::new("cart"), kind })
+        Act::Operation(Operation {
+            id: id.into(),
+            client: client.into(),
+            via,
+            chooses_node: id == "op1",
+            key: Key::new("cart"),
+            kind,
+        })
     };
     let put = OperationKind::Put { value: Value::new("milk"), context: Carried::Nothing };
     let delete = OperationKind::Delete { context: Carried::Of("op2".into()) };

@@ -45,7 +45,8 @@ fn files_bytes_and_links_keep_everything() {
     for file in NEWER.into_iter().map(file).chain((0..200).map(draw::file)) {
         assert_eq!(ScenarioFile::parse(&file.to_toml()).as_ref(), Ok(&file), "{}", file.to_toml());
         assert_eq!(ScenarioFile::from_encoded(&file.to_bytes()).as_ref(), Ok(&file));
-        assert_eq!(FileLink::parse(&FileLink::to(file.clone()).to_text()).unwrap().file, file);
+        let linked = FileLink::parse(&FileLink::to(file.clone()).to_text()).unwrap().file;
+        assert!(linked == file || linked == file.with_named_vias(), "{}", file.to_toml());
     }
 }
 

@@ -73,13 +73,13 @@ fn of_node(writer: &Writer<'_>, node: NodeId, key: &'static str, value: String) 
 }
 
 fn operation(writer: &mut Writer<'_>, operation: &Operation) -> (&'static str, String) {
-    let Operation { id, client, via, key, kind } = operation;
+    let Operation { id, client, via, chooses_node, key, kind } = operation;
     let mut fields = Fields::default();
     let named = !writer.is_next_name(id);
     fields.add_unless(!named, "id", || quoted(id));
     fields.add("key", quoted(key.as_str()));
     fields.add_some("value", kind.value(), |value| quoted(value.as_str()));
-    fields.add_unless(*via == writer.nodes.first_of(key), "via", || writer.name(*via));
+    fields.add_unless(*chooses_node, "via", || writer.name(*via));
     fields.add_unless(client == "client", "client", || quoted(client));
     fields.add_some(if kind.is_write() { "w" } else { "r" }, kind.level(), written_level);
     match kind.context() {

@@ -5,6 +5,7 @@ use crate::format::edition::Edition;
 use crate::model::scenario::ScenarioFile;
 use crate::model::setup::Setup;
 use crate::model::vocabulary::{ConfigChange, FIXED_SETTINGS, SETTINGS};
+use crate::model::workload::ClientRouting;
 use crate::support::names::node_name;
 use crate::support::spelling::write::{Fields, key, list, quoted};
 use ringside_core::Config;
@@ -72,10 +73,14 @@ fn nodes(names: &[String]) -> String {
     list(names.iter().map(|name| quoted(name)))
 }
 
-/// A file leaves out the fixed settings that its format version implies.
+/// A file leaves out the fixed settings that its format version and its datacenters imply.
 fn fixed_settings(setup: &Setup, fields: &mut Fields) {
     let first = Setup::default();
-    let implied = Setup { config: Edition::for_writing(setup).defaults(None), ..Setup::default() };
+    let implied = Setup {
+        config: Edition::for_writing(setup).defaults(None),
+        client_routing: ClientRouting::default_for(setup.centres.len()),
+        ..Setup::default()
+    };
     for setting in FIXED_SETTINGS {
         let value = setting.written(setup);
         let is_implied = value == setting.written(&implied);

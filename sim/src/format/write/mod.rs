@@ -11,7 +11,6 @@ mod look;
 mod ring;
 
 use super::edition::Edition;
-use super::nodes::Nodes;
 use crate::model::act::Act;
 use crate::model::references::Hinted;
 use crate::model::scenario::{Expectation, Expected, Scenario, ScenarioFile, Step, When};
@@ -69,7 +68,7 @@ impl ScenarioFile {
         );
         head.add_unless(*filler == 0, "filler", || filler.to_string());
         out.push_str(&head.lines());
-        let mut writer = Writer { setup, nodes: Nodes::new(setup), next_op: Some(1) };
+        let mut writer = Writer { setup, next_op: Some(1) };
         out.push_str(&layout(Body {
             cluster: cluster::fields(self),
             ring: ring::fields(setup),
@@ -114,7 +113,6 @@ impl Body {
 /// The state for writing steps: it looks up node names, and tracks which operations can leave out their `id`.
 struct Writer<'s> {
     setup: &'s Setup,
-    nodes: Nodes<'s>,
     /// The number in the next generated name, such as `op1`. `None` where every operation is written with its name.
     next_op: Option<u32>,
 }

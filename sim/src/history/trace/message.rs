@@ -16,6 +16,8 @@ pub enum Loss {
     Corrupted,
     /// The receiver was down.
     Down,
+    /// It was older than the timeout when its receiver came to handle it, so the receiver discarded it.
+    Expired,
 }
 
 /// A message and what became of it.
@@ -69,6 +71,7 @@ impl Loss {
             Self::Dropped => "dropped",
             Self::Corrupted => "corrupted",
             Self::Down => "down",
+            Self::Expired => "expired",
         }
     }
 }

@@ -4,6 +4,7 @@ use super::Failure;
 use crate::history::causality::{WriteId, Writes};
 use crate::model::references::{Hinted, MessageId, OpOutcome};
 use crate::model::setup::Setup;
+use crate::support::clock::Timestamp;
 use ringside_core::{Context, Dot, Key, Level, NodeId, RequestId, Siblings, Time, Value};
 use smallvec::SmallVec;
 use std::sync::Arc;
@@ -41,6 +42,8 @@ pub struct Op {
     pub dot: Option<(Dot, u64)>,
     /// The identifier of the write that has this dot.
     pub write: Option<WriteId>,
+    /// The timestamp of that write; `None` unless versioning is last-write-wins. It is boxed, since most operations have none.
+    pub stamp: Option<Box<Stamp>>,
     /// The versions that the coordinator of a get held itself when it began to coordinate; `None` if it is neither a replica nor
     /// a fallback.
     pub own: Option<Siblings>,
@@ -50,6 +53,19 @@ pub struct Op {
     pub hinted: Box<[(Hinted, u64)]>,
     /// How it ended; `None` while it is pending.
     pub end: Option<OpEnd>,
+}
+
+/// A write's timestamp, and where it came from.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Stamp {
+    /// The timestamp.
+    pub timestamp: Timestamp,
+    /// The node whose clock gave it.
+    pub node: NodeId,
+    /// The position at which it was taken.
+    pub position: u64,
+    /// By how many µs a wrong clock has put it ahead; negative if behind.
+    pub skew: i64,
 }
 
 /// What made an operation.
@@ -112,6 +128,12 @@ impl Op {
     #[must_use]
     pub const fn is_of_workload(&self) -> bool {
         matches!(self.origin, Origin::Workload)
+    }
+
+    /// The timestamp and the dot of a write under last-write-wins. Of two writes, the one with the higher pair wins, as in
+    /// `core/src/version/last_write_wins.rs`.
+    pub(crate) fn rank(&self) -> Option<(Timestamp, Dot)> {
+        Some((self.stamp.as_ref()?.timestamp, self.dot?.0))
     }
 
     /// Why it did not succeed; `None` if it did, or has not ended.

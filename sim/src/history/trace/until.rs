@@ -61,12 +61,13 @@ impl Op {
         self.end.take_if(|end| end.position > position);
         self.sent.truncate(self.sent.partition_point(|id| (id.0 as usize) < sent));
         self.hinted = self.hinted.iter().copied().filter(|(_, at)| *at <= position).collect();
-        // `own` is recorded together with `coordinator`, and `write` together with `dot`.
+        // `own` is recorded together with `coordinator`, and `write` and `stamp` together with `dot`.
         if self.coordinator.take_if(|(_, at)| *at > position).is_some() {
             self.own = None;
         }
         if self.dot.take_if(|(_, at)| *at > position).is_some() {
             self.write = None;
+            self.stamp = None;
         }
     }
 }

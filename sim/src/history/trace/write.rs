@@ -2,7 +2,7 @@
 
 use super::{
     Event, Failure, Fate, HintFact, HintRecord, Loss, MessageRecord, Op, OpEnd, OpKind, Origin,
-    RepeatedWrite, Trace, Travel, What,
+    RepeatedWrite, Stamp, Trace, Travel, What,
 };
 use crate::history::causality::{WriteId, Writes};
 use crate::model::act::Operation;
@@ -88,6 +88,7 @@ impl Trace {
             coordinator: None,
             dot: None,
             write: None,
+            stamp: None,
             own: None,
             sent: SmallVec::new(),
             hinted: Box::default(),
@@ -104,6 +105,9 @@ impl Trace {
         (end.position, end.replies, op.start_at, op.level) = (0, replicas.into(), 0, None);
         op.coordinator = op.coordinator.map(|(node, _)| (node, 0));
         op.dot = op.dot.map(|(dot, _)| (dot, 0));
+        if let Some(stamp) = &mut op.stamp {
+            stamp.position = 0;
+        }
     }
 
     /// Records what the coordinator of a get holds itself when it takes charge.
@@ -113,11 +117,12 @@ impl Trace {
         }
     }
 
-    /// Records the identifier of a write. Call this before recording the node's `Note` about that write.
-    pub(crate) fn wrote(&mut self, request: RequestId, dot: Dot, write: WriteId) {
+    /// Records the identifier and the timestamp of a write. Call this before recording the node's `Note` about that write.
+    pub(crate) fn wrote(&mut self, request: RequestId, dot: Dot, write: WriteId, stamp: Option<Stamp>) {
         let op = self.op_mut(request);
         if op.write.is_none() {
             op.write = Some(write);
+            op.stamp = stamp.map(Box::new);
         } else {
             self.again.insert((request, dot), write);
             self.repeated.push(RepeatedWrite { request, dot, write, position: self.events.len() as u64 + 1 });

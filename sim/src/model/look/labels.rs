@@ -96,8 +96,6 @@ const LABELS: &[&str] = &[
     "{n} of {all} puts failed", "{n} of {all} gets failed", "split brain on {keys}", "{n} overdue", "{count} so far",
     "the first {n} requests", "the first {n} requests, at {rate} a second",
     "{keys} written on both sides", "{keys} written on both sides of the split", "{split}: {n} became siblings", "{split}: {n} kept only one side’s value",
-    "1 get waited half the timeout to retry; Cassandra retries sooner",
-    "{n} gets waited half the timeout to retry; Cassandra retries sooner",
     "1 concurrent write discarded", "{n} concurrent writes discarded",
     "1 failed put may have taken effect", "{n} failed puts may have taken effect", "if answered", "median",
     "No answer yet", "link changed", "network changed", "messages held", "message fault", "clock changed",
@@ -121,6 +119,8 @@ const LABELS: &[&str] = &[
 
 /// Labels that no picture shows. They are still accepted in `[words]`, since existing scenario files may replace them.
 pub(super) const UNUSED: &[&str] = &[
+    "1 get waited half the timeout to retry; Cassandra retries sooner",
+    "{n} gets waited half the timeout to retry; Cassandra retries sooner",
     "answered",
     "acked the {request}",
     "stored the {request}",

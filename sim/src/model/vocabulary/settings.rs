@@ -17,7 +17,7 @@ use crate::model::workload::ClientRouting;
 use crate::support::plural;
 use ringside_core::config::{
     Config, Coordination, Counters, Detector, HintHolder, PendingAcks, Quorum, ReadFanout, ReadRepair,
-    StreamFrom, Tombstones, Versions,
+    RuleSet, StreamFrom, Tombstones, Versions,
 };
 use ringside_core::{Level, Span};
 use std::hash::{Hash, Hasher};
@@ -199,11 +199,18 @@ settings! {
             example: "\"coordinator\"",
             home: config.hint_holder,
         }
+        rules: RuleSet {
+            about: "Whose rules apply to timestamps, late requests, retries and the choice of a coordinator.",
+            see: "cassandras-rules",
+            form: word(),
+            example: "\"cassandra\"",
+            home: config.rules,
+        }
         client_routing: ClientRouting {
-            about: "Whether a workload's clients ask any node, or only those of their own datacenter.",
+            about: "Whether clients stay in their own datacenters, or ask any node.",
             see: "client-routing",
             form: word(),
-            example: "\"local\"",
+            example: "\"any\"",
             home: client_routing,
         }
         sync: Option<Span> {

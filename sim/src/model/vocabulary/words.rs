@@ -3,8 +3,8 @@
 use super::Shape;
 use crate::model::workload::ClientRouting;
 use ringside_core::{
-    Coordination, Counters, HintHolder, PendingAcks, Quorum, ReadFanout, ReadRepair, Span, StreamFrom,
-    Versions,
+    Coordination, Counters, HintHolder, PendingAcks, Quorum, ReadFanout, ReadRepair, RuleSet, Span,
+    StreamFrom, Versions,
 };
 
 /// A type whose values have words in scenario files.
@@ -74,6 +74,13 @@ impl Words for HintHolder {
     const WORDS: &'static [Word<Self>] = &[
         word("fallback", Self::Fallback, "a fallback keeps a hint"),
         word("coordinator", Self::Coordinator, "the coordinator keeps a hint"),
+    ];
+}
+
+impl Words for RuleSet {
+    const WORDS: &'static [Word<Self>] = &[
+        word("dynamo", Self::Dynamo, "requests follow the rules of Dynamo"),
+        word("cassandra", Self::Cassandra, "requests follow the rules of Cassandra"),
     ];
 }
 

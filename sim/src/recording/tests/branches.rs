@@ -32,7 +32,14 @@ fn acted(run: &Recording, position: u64, dice: &mut Rng) -> Option<Recording> {
     let at = run.trace().time_of(position) + Span::from_micros(dice.below(500));
     let request = |kind| {
         let client = "own".to_owned();
-        Act::Operation(Operation { id: run.next_op_id(), client, via: node, key: Key::new("key1"), kind })
+        Act::Operation(Operation {
+            id: run.next_op_id(),
+            client,
+            via: node,
+            chooses_node: false,
+            key: Key::new("key1"),
+            kind,
+        })
     };
     let lasts = Span::from_millis(700);
     let reads = Ratio { numerator: 1, denominator: 2 };

@@ -28,7 +28,7 @@ fn visited(name: &str) -> FileLink {
         };
         let (client, key) = ("client".to_owned(), Key::new("cart"));
         let via = NodeId(number % 2);
-        let operation = Operation { id: recording.next_op_id(), client, via, key, kind };
+        let operation = Operation { id: recording.next_op_id(), client, via, chooses_node: false, key, kind };
         let act = if number == 5 { Act::Crash(NodeId(0)) } else { Act::Operation(operation) };
         let (position, at) = (recording.len(), recording.ended());
         recording = recording.branch(position, at, act).unwrap();
@@ -336,4 +336,36 @@ fn a_link_to_a_built_in_lesson_does_not_hold_its_takeaways() {
     let text = link.to_text();
     assert!(text.len() < 150 && !link.file.takeaways().is_empty(), "{text}");
     assert_eq!(FileLink::parse(&text), Ok(link));
+}
+
+#[test]
+fn a_link_names_the_node_of_a_request_unless_its_client_chooses_another() {
+    let file = |steps: &str| ScenarioFile::parse(&format!("ringside = 2\nstep = [{steps}]")).unwrap();
+    for same in [
+        "GET",
+        "GET, { crash = 'k#1' }",
+        "{ crash = 'k#1' }, { restart = 'k#1' }, GET",
+        "{ crash = 'k#2' }, GET",
+    ] {
+        let [unnamed, named] = ["{ get.key = 'k' }", "{ get = { key = 'k', via = '#1' } }"]
+            .map(|get| file(&same.replace("GET", get)));
+        assert_eq!(FileLink::to(unnamed).to_text(), comes_back(&FileLink::to(named)), "{same}");
+    }
+    for other in ["{ crash = 'k#1' }", "{ leave = 'k#1' }"] {
+        comes_back(&FileLink::to(file(&format!("{other}, {{ get.key = 'k' }}"))));
+    }
+    let mut link = FileLink::to(file("{ at = '1s', get.key = 'k' }"));
+    let first = link.file.ring().preference(&Key::new("k"), 1)[0];
+    link.acts.push(Placed { after: 0, at: Time::ZERO, act: Act::Crash(first) });
+    comes_back(&link);
+}
+
+/// A short link takes its steps from the built-in scenario, and must keep its run after a manual crash.
+#[test]
+fn every_request_of_a_built_in_scenario_names_its_node() {
+    for (name, text) in builtins() {
+        for file in earlier(name).chain([ScenarioFile::parse(text).unwrap()]) {
+            assert!(file.with_named_vias() == file, "{name}");
+        }
+    }
 }

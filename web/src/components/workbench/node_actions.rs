@@ -125,10 +125,9 @@ fn more(snapshot: &Snapshot, node: &NodeSnapshot) -> Vec<(&'static str, Act)> {
     } else {
         ("Slow down", Act::Slow { node: id, factor: SLOWER })
     });
-    let wall = node.wall(snapshot.at);
-    more.push(if wall > snapshot.at {
-        let ahead = wall.since(snapshot.at).as_micros();
-        ("Reset clock", Act::Skew { node: id, by: 0_i64.saturating_sub_unsigned(ahead) })
+    let skew = node.skew(snapshot.at);
+    more.push(if skew > 0 {
+        ("Reset clock", Act::Skew { node: id, by: -skew })
     } else {
         ("Set clock ahead", Act::Skew { node: id, by: AHEAD })
     });

@@ -105,11 +105,10 @@ impl Card {
                 None => view.word("deleted"),
             };
             // A box does not name its coordinator. But a wrong wall clock explains the version's fate, so the caption then names the
-            // coordinator and its clock offset.
+            // node with that clock, and its offset.
             let clock = write.clock_offset_label(view).filter(|_| !hidden.has(Detail::Timestamps));
-            let coordinator = view.name(version.dot.actor.node);
-            let clock =
-                clock.map(|clock| label::joined([view.say("via {node}", &[coordinator]), clock], ", "));
+            let clock = clock
+                .map(|clock| label::joined([view.say("via {node}", &[write.origin(view)]), clock], ", "));
             let with_clock =
                 |fate: Option<String>| label::joined(clock.clone().into_iter().chain(fate), "; ");
             let shortest = write.caption(view, node_count);

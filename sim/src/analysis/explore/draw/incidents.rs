@@ -68,6 +68,7 @@ impl Draw {
             id: "early".to_owned(),
             client: "client0".to_owned(),
             via: NodeId(0),
+            chooses_node: false,
             key: Key::new("deleted"),
             kind: OperationKind::Delete { context: Carried::Nothing },
         };

@@ -116,7 +116,14 @@ impl Script {
 
     fn request(&mut self, key: &Key, via: NodeId, kind: OperationKind) {
         let id = format!("o{}", self.steps.len());
-        self.add(Act::Operation(Operation { id, client: "client0".to_owned(), via, key: key.clone(), kind }));
+        self.add(Act::Operation(Operation {
+            id,
+            client: "client0".to_owned(),
+            via,
+            chooses_node: false,
+            key: key.clone(),
+            kind,
+        }));
     }
 
     fn add(&mut self, act: Act) {

@@ -173,6 +173,7 @@ impl Draw {
             id: format!("o{number}"),
             client: format!("client{}", self.rng.below(self.clients)),
             via: self.node(),
+            chooses_node: false,
             key: Key::new(&format!("key{}", self.rng.below(self.keys))),
             kind,
         })

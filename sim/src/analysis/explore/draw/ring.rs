@@ -6,7 +6,7 @@ use crate::model::workload::ClientRouting;
 use crate::support::rng::Rng;
 use ringside_core::merkle::Shape;
 use ringside_core::ring::RingOptions;
-use ringside_core::{Coordination, HintHolder, Key, ReadFanout, Value};
+use ringside_core::{Coordination, HintHolder, Key, ReadFanout, RuleSet, Value};
 
 /// The most keys that the steps of a drawn scenario use.
 const KEYS: u32 = 3;
@@ -63,5 +63,12 @@ pub(super) fn add_options(seed: u64, scenario: &mut Scenario) {
         scenario.setup.config.hint_holder = HintHolder::Coordinator;
     }
     scenario.setup.client_routing = if below(2) == 0 { ClientRouting::Local } else { ClientRouting::Any };
+    if below(3) == 0 {
+        scenario.setup.config.rules = RuleSet::Cassandra;
+        // Speculative retry needs this fan-out, which is otherwise rare.
+        if below(2) == 0 {
+            scenario.setup.config.read_fanout = ReadFanout::Needed;
+        }
+    }
     scenario.setup.ring_options = ring;
 }

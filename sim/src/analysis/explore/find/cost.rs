@@ -21,8 +21,8 @@ pub(super) struct Outage {
     survived: [bool; 2],
 }
 
-/// The outages to test on this cluster, the smallest first. The client is in the first datacenter, and replicas fail in two
-/// orders: those of its own datacenter first, or last.
+/// The outages to test on this cluster, the smallest first. The client is in the first datacenter with replicas, and replicas
+/// fail in two orders: those of its own datacenter first, or last.
 pub(super) fn outages(lab: &Lab) -> Vec<Outage> {
     let (near, far): (Vec<NodeId>, Vec<NodeId>) = lab.replicas.iter().partition(|node| is_near(lab, **node));
     let mut orders = vec![[&*far, &near].concat(), [near, far].concat()];
@@ -67,7 +67,8 @@ pub(super) fn first_new_failure(outages: &[Outage], lab: &Lab) -> Option<(usize,
 }
 
 fn is_near(lab: &Lab, node: NodeId) -> bool {
-    lab.setup.centre(node) == lab.setup.centre(NodeId(0))
+    let first = lab.replicas.iter().filter_map(|replica| lab.setup.datacenter_index(*replica)).min();
+    lab.setup.datacenter_index(node) == first
 }
 
 fn survived(lab: &Lab, down: &[NodeId], detected: bool) -> [bool; 2] {
@@ -80,8 +81,14 @@ fn survived(lab: &Lab, down: &[NodeId], detected: bool) -> [bool; 2] {
         request(CLIENTS[0], via, put()),
     ));
     plan.push(Move::new(Wait::Concurrent, request(CLIENTS[1], via, OperationKind::Get)));
-    let goal =
-        Goal { property: Claim::FreshReads, faults: &[], writers: 1, delays_forwards: false, most_wipes: 0 };
+    let goal = Goal {
+        property: Claim::FreshReads,
+        faults: &[],
+        writers: 1,
+        delays_forwards: false,
+        most_wipes: 0,
+        has_local_clients: false,
+    };
     let run = lab.run(&goal, &plan, Detail::Requests, 0);
     [0, 1].map(|at| run.trace.ops().get(at).is_some_and(succeeded))
 }

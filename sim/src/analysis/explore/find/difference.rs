@@ -24,8 +24,8 @@ pub(super) fn explain(recording: &Recording, property: Claim) -> Option<String> 
             .any(|step| matches!(step.act, Act::Skew { node: it, .. } if it == node))
     };
     let is_stamped_elsewhere = |op: &Op| {
-        op.dot.is_some_and(|(dot, at)| {
-            dot.actor.node != op.via && (op.end_by(at - 1).is_some() || is_skewed(dot.actor.node))
+        op.stamp.as_ref().is_some_and(|stamp| {
+            stamp.node != op.via && (op.end_by(stamp.position - 1).is_some() || is_skewed(stamp.node))
         })
     };
     let cause = || {
@@ -33,8 +33,9 @@ pub(super) fn explain(recording: &Recording, property: Claim) -> Option<String> 
     };
     let has_expired = trace.hints().iter().any(|hint| hint.fact == HintFact::Expired);
     let difference = match store {
-        Store::Cassandra if trace.ops().iter().any(is_stamped_elsewhere) => {
-            "Here a replica stamps a forwarded write when it arrives. In Cassandra the client or the node that was asked stamps it."
+        Store::Cassandra if trace.requests().iter().any(is_stamped_elsewhere) => {
+            "Here a replica stamps a forwarded write when it arrives. In Cassandra the client or the node that was asked stamps it, \
+             as with rules = \"cassandra\"."
         }
         Store::Cassandra if reads_a_quorum(&setup.config) && cause().is_missing_repair() => {
             "Here read repair follows the answer. By default, Cassandra repairs before it answers."

@@ -25,7 +25,14 @@ pub(super) struct Draw<'a> {
 type Episode = (Vec<Act>, Vec<Act>);
 
 pub(super) fn request(client: &str, via: NodeId, kind: OperationKind) -> Act {
-    Act::Operation(Operation { id: String::new(), client: client.to_owned(), via, key: Key::new(KEY), kind })
+    Act::Operation(Operation {
+        id: String::new(),
+        client: client.to_owned(),
+        via,
+        chooses_node: false,
+        key: Key::new(KEY),
+        kind,
+    })
 }
 
 pub(super) fn put() -> OperationKind {
@@ -87,11 +94,21 @@ impl Draw<'_> {
             let is_last = plan[at + 1..].iter().all(|later| client(later) != client(&plan[at]));
             plan[at].unawaited = is_last && (reads > 1 || at + 1 < writes) && !self.one_in(3);
         }
-        plan
+        self.routed(plan)
+    }
+
+    /// The plan with the clients where the search allows them.
+    fn routed(&self, plan: Vec<Move>) -> Vec<Move> {
+        if self.goal.has_local_clients { self.lab.with_clients_at_home(plan) } else { plan }
     }
 
     /// The plan with one more fault, or with another coordinator or wait. `run` is the result of running `plan`.
     pub(super) fn vary(&mut self, plan: &[Move], run: &PlanRun) -> Vec<Move> {
+        let varied = self.varied(plan, run);
+        self.routed(varied)
+    }
+
+    fn varied(&mut self, plan: &[Move], run: &PlanRun) -> Vec<Move> {
         let mut plan = plan.to_vec();
         let requests: Vec<usize> = (0..plan.len()).filter(|at| plan[*at].request().is_some()).collect();
         let (ops, last) = (run.trace.ops(), requests.len() - 1);
@@ -175,7 +192,8 @@ impl Draw<'_> {
             Fault::Crash => (each(Act::Crash), each(Act::Restart)),
             Fault::Clock => {
                 let by = i64::try_from(self.lab.waits.timeout.times(4).as_micros()).unwrap_or(i64::MAX);
-                (vec![Act::Skew { node: coordinator, by }], Vec::new())
+                let node = op.stamp.as_ref().map_or(coordinator, |stamp| stamp.node);
+                (vec![Act::Skew { node, by }], Vec::new())
             }
             Fault::Disk => (each(Act::Wipe), Vec::new()),
         }

@@ -115,6 +115,7 @@ impl Lab {
         let wipes = plan.iter().filter(|step| matches!(step.act, Act::Wipe(_))).count();
         let counts = events < MOST_EVENTS
             && wipes <= goal.most_wipes
+            && (!goal.has_local_clients || self.with_clients_at_home(plan.to_vec()) == plan)
             && (goal.loses_messages(&self.setup) || !is_slowed || trace.ops().iter().all(succeeded))
             && (goal.faults.contains(&Fault::Partition) || !cut_off);
         PlanRun { world, trace, events, counts, stale: stale.unwrap_or_default() }

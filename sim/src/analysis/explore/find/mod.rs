@@ -17,6 +17,7 @@ mod cost;
 mod delays;
 mod difference;
 mod draw;
+mod homes;
 mod lab;
 mod plan;
 mod polish;
@@ -59,6 +60,8 @@ pub struct Search {
     seed: u64,
     jobs: u32,
     cast: Cast,
+    /// Whether each client stays in one datacenter.
+    has_local_clients: bool,
 }
 
 /// The result of a search for one property.
@@ -107,6 +110,7 @@ struct Goal<'a> {
     delays_forwards: bool,
     /// The most disks that a run may lose.
     most_wipes: usize,
+    has_local_clients: bool,
 }
 
 impl Goal<'_> {
@@ -149,6 +153,7 @@ impl Search {
                         lengthen the intervals of gossip and anti-entropy".to_owned());
         }
         Ok(Self {
+            has_local_clients: setup.has_local_clients(),
             setup,
             origin: file.clone(),
             faults: Fault::ALL.to_vec(),
@@ -301,6 +306,13 @@ impl Search {
     }
 
     const fn goal<'a>(&self, property: Claim, faults: &'a [Fault]) -> Goal<'a> {
-        Goal { property, faults, writers: self.writers, delays_forwards: true, most_wipes: usize::MAX }
+        Goal {
+            property,
+            faults,
+            writers: self.writers,
+            delays_forwards: true,
+            most_wipes: usize::MAX,
+            has_local_clients: self.has_local_clients,
+        }
     }
 }

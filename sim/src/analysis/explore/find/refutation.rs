@@ -48,11 +48,14 @@ impl Refutation {
             || occurred().any(|exception| exception.threat == Threat::UnseenPut);
         let search =
             Search::of(run.file())?.with_faults(&faults).with_writers(1 + u32::from(needs_two_writers));
-        let search = Search { cast: Cast::of(run.trace()), ..search };
+        let has_moved = occurred().any(|exception| exception.threat == Threat::MovedClient);
+        let has_local_clients = search.has_local_clients && !has_moved;
+        let search = Search { cast: Cast::of(run.trace()), has_local_clients, ..search };
         let lab = search.lab(Waits::of(&search.setup).abridge(&search.setup));
         let can_violate = |column: &usize| {
             let classes = &search.faults[..=*column];
             !guarantee.is_given()
+                || has_moved
                 || occurred().any(|it| it.threat == Threat::UnseenPut || it.is_within(classes))
         };
         let columns = (0..search.faults.len()).filter(can_violate).collect();

@@ -82,6 +82,7 @@ fn assumption(lab: &Lab, goal: &Goal<'_>, risk: &Risk) -> Option<String> {
         Threat::ConcurrentWrites | Threat::UnseenPut => {
             "one client writes each key, and waits for each write"
         }
+        Threat::MovedClient => "each client stays in its datacenter",
         Threat::TimedOutPut => "no request times out",
         Threat::EqualTimestamps => "clocks are exact, and no two writes of a key share a microsecond",
         Threat::LateWrite if risk.fault.is_some() => "no message takes longer than the timeout",

@@ -60,3 +60,26 @@ fn gets_that_ask_only_r_replicas_go_back_exactly_where_the_table_says_so() {
         assert_eq!((is_guaranteed, is_violated), (2 * r > n, 2 * r <= n), "N = {n}, R = {r}");
     }
 }
+
+#[test]
+fn a_local_client_stays_in_a_datacenter_with_replicas_and_a_roaming_one_misses_its_write() {
+    let search = |routing: &str| {
+        let text = format!(
+            "ringside = 2\nnetwork.between.delay = '40ms'\n[cluster]\npreset = 'cassandra'\n{routing}
+            datacenters = {{ idle = ['G'], east = ['A', 'B', 'C', 'H'], west = ['D', 'E', 'F'] }}\nn = {{ idle = 0, east = 3, west = 3 }}"
+        );
+        Search::of(&ScenarioFile::parse(&text).unwrap())
+            .unwrap()
+            .with_faults(&[Fault::Timing])
+            .with_tries(200)
+    };
+    let (local, roaming) = (search(""), search("client_routing = 'any'"));
+    let find = |search: &Search, property| search.find(property, &mut |_| ()).counterexample;
+    assert!(local.guarantee(Claim::ReadYourWrites).unwrap().contains("each client stays in its datacenter"));
+    assert_eq!(find(&local, Claim::ReadYourWrites), None);
+    assert!(
+        roaming.guarantee(Claim::ReadYourWrites).is_err() && find(&roaming, Claim::ReadYourWrites).is_some()
+    );
+    let stale = find(&local, Claim::FreshReads).expect("another client reads in the other datacenter");
+    assert!(stale.ops.iter().all(|op| local.setup.centre(op.via) != Some("idle")));
+}

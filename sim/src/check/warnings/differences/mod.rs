@@ -19,7 +19,7 @@ use crate::model::setup::Setup;
 use crate::recording::Recording;
 use requests::{CASSANDRA_RULES, RIAK_RULES, Request};
 use ringside_core::ring::Placement;
-use ringside_core::{Config, Level, Quorum, Versions};
+use ringside_core::{Config, Level, Quorum, RuleSet, Versions};
 
 /// The name of the store that [`differences`] compares a run with: Riak for a ring of fixed partitions, else Cassandra.
 #[must_use]
@@ -61,6 +61,7 @@ pub fn differences(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
         examined = true;
     }
     if examined && !is_riak {
+        found.insert(0, without_rules(setup));
         found.extend([divided_replicas(setup), hint_window::warning(recording, snapshot)]);
         found.push(hint_window::older_than_grace(recording, snapshot.position));
         found.push(hint_window::outlives_owner(recording, snapshot));
@@ -68,7 +69,7 @@ pub fn differences(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
         found.push(repairs::warning(recording, snapshot.position));
         found.extend(ranges::warnings(recording, snapshot));
         found.extend(departures::warnings(recording, snapshot));
-        found.extend(timestamps::warnings(recording, snapshot.position));
+        found.push(timestamps::warning(recording, snapshot.position));
     }
     found.into_iter().flatten().collect()
 }
@@ -81,6 +82,15 @@ fn suggests_cassandra(setup: &Setup, config: &Config, level: Level) -> bool {
     !matches!(level, Level::Count(_))
         || !setup.centres.is_empty()
         || (config.quorum, config.versions) == (Quorum::Strict, Versions::LastWriteWins)
+}
+
+/// Warns of a run with Cassandra's settings but not its rules, such as a file of format 1 or an old link.
+fn without_rules(setup: &Setup) -> Option<String> {
+    (Store::of(setup) == Some(Store::Cassandra) && setup.config.rules != RuleSet::Cassandra).then(|| {
+        "This run has Cassandra's settings, but not its rules for timestamps, late requests and retries, so pauses and crashes \
+         have other effects there. For those, write rules = \"cassandra\" in [cluster]."
+            .to_owned()
+    })
 }
 
 /// Warns if a single N seems to have been divided among the datacenters; Cassandra applies it to each. A setup does not record

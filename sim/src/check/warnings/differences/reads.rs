@@ -1,10 +1,9 @@
-//! Where a get differs from Cassandra's: in the replicas that it asks, in when it asks a further one, and in when it repairs.
+//! Where a get differs from Cassandra's: in the replicas that it asks, and in when it repairs.
 
 use super::requests::Request;
-use crate::check::retries::Retries;
 use crate::history::trace::{MessageRecord, Op};
 use ringside_core::version::Rules;
-use ringside_core::{Kind, Level, Message, ReadRepair};
+use ringside_core::{Kind, Message, ReadRepair};
 
 /// Warns if a get read a replica that its level did not need, and then repaired that replica or repaired others with its data.
 pub(super) fn needless_read(request: &Request<'_>) -> Option<String> {
@@ -65,39 +64,5 @@ pub(super) fn late_repair(request: &Request<'_>) -> Option<String> {
         request.subject(),
         request.name(repair.envelope.to),
         older.id
-    ))
-}
-
-const fn retries<'r>(request: &Request<'r>) -> Retries<'r> {
-    Retries { trace: request.recording.trace(), op: request.op, position: request.position }
-}
-
-pub(super) fn several_retries(request: &Request<'_>) -> Option<String> {
-    let counted = request.name(retries(request).second(request.level)?);
-    let first = request.name(retries(request).asked().next()?);
-    Some(format!(
-        "{} asked {first} in place of a silent replica, and also {counted}, whose reply counted. Cassandra asks one further \
-         replica, and one more only during a read repair, so there the get can time out.",
-        request.subject()
-    ))
-}
-
-pub(super) fn late_retry(request: &Request<'_>) -> Option<String> {
-    let asked = retries(request).late(request.level)?;
-    Some(format!(
-        "{} asked {} only after half the timeout. By default, Cassandra asks a further replica once a read is slower than 99 % \
-         of reads, which is usually much sooner.",
-        request.subject(),
-        request.name(asked)
-    ))
-}
-
-pub(super) fn retry_at_each_quorum(request: &Request<'_>) -> Option<String> {
-    let asked = retries(request).asked().next().filter(|_| request.level == Level::EachQuorum)?;
-    Some(format!(
-        "{} asked {} in place of a silent replica. Cassandra asks no further replica at EACH_QUORUM, so there the get waits \
-         for the silent one, or times out.",
-        request.subject(),
-        request.name(asked)
     ))
 }

@@ -10,7 +10,10 @@ const PUT: &str = "put = { key = 'k', value = 'v' }";
 fn file(cluster: &str, steps: &[(u32, &str)]) -> String {
     let steps: Vec<String> =
         steps.iter().map(|(at, action)| format!("[[step]]\nat = '{at}s'\n{action}\n")).collect();
-    format!("ringside = 1\n[cluster]\npreset = 'cassandra'\n{cluster}\n{}", steps.concat())
+    format!(
+        "ringside = 1\n[cluster]\npreset = 'cassandra'\nrules = 'cassandra'\n{cluster}\n{}",
+        steps.concat()
+    )
 }
 
 fn warnings(file: &str) -> Vec<String> {
@@ -33,7 +36,7 @@ fn a_named_level_that_counts_a_fallback() {
     let file =
         file("quorum = 'sloppy'", &[(1, PUT), (2, "partition = [['k#4', 'k#5']]"), (60, get), (61, get)]);
     warns_unless(&file, "get op2 at level local-quorum counted the fallback", ("via = 'k#4'", "via = 'k#1'"));
-    assert_eq!(warnings(&file.replace("cassandra", "dynamo")), [""; 0]);
+    assert_eq!(warnings(&file.replace("preset = 'cassandra'", "preset = 'dynamo'")), [""; 0]);
 }
 
 #[test]
@@ -116,7 +119,11 @@ fn a_coordinator_that_sends_the_version_that_it_kept() {
 #[test]
 fn one_number_for_two_datacenters() {
     let file = file("n = 3\ndatacenters = { x = ['a', 'b', 'c'], y = ['d', 'e', 'f'] }", &[(1, PUT)]);
-    warns_unless(&file.replace("cassandra", "dynamo"), "2 + 1", ("dynamo", "cassandra"));
+    warns_unless(
+        &file.replace("preset = 'cassandra'", "preset = 'dynamo'"),
+        "2 + 1",
+        ("dynamo", "cassandra"),
+    );
 }
 
 #[test]
@@ -164,50 +171,10 @@ fn a_write_that_is_passed_on_during_a_leave_has_no_previous_owner() {
 }
 
 #[test]
-fn a_forwarded_write_that_another_clock_would_order_otherwise() {
-    let (first, second) =
-        ("delete = { key = 'k', via = 'k#4' }", "put = { key = 'k', value = 'v', via = 'k#2' }");
-    for fault in ["skew = { node = 'k#4', by = '5s' }", "drift = { node = 'k#4', rate = '50%' }"] {
-        let file = file("", &[(1, fault), (10, first), (11, second)]);
-        warns_unless(&file, "the nodes that were asked, the delete op1 wins", ("'11s'", "'60s'"));
-        assert_eq!(warnings(&file.replace("ringside = 1", "ringside = 2")), [""; 0]);
-        assert!(
-            warnings(&file.replace("k#4", "k#3"))
-                .iter()
-                .all(|warning| warning.contains("lost to op1 at its coordinator")),
-            "a replica stamps the write in both stores"
-        );
-        assert_eq!(warnings(&file.replace(second, first)), [""; 0], "the key is deleted either way");
-    }
-    let replica_is_ahead = file("", &[(1, "skew = { node = 'k#1', by = '5s' }"), (10, first), (11, second)]);
-    let found = warnings(&replica_is_ahead);
-    assert!(
-        matches!(&found[..], [_, by_clock] if by_clock.starts_with("The delete op1 wins over the put op2")),
-        "{found:?}"
-    );
-    assert_eq!(warnings(&replica_is_ahead.replace("k#1", "k#3")), [""; 0]);
-}
-
-#[test]
-fn a_write_that_gets_its_timestamp_after_a_pause() {
-    let old = "put = { key = 'k', value = 'old', via = 'A' }";
-    let new = "put = { key = 'k', value = 'new', via = 'B' }";
-    let file = file("nodes = 3", &[(1, "pause = 'A'"), (2, old), (4, new), (5, "resume = 'A'")]);
-    warns_unless(&file, "The put op1 wins over the later put op2, because it waited", ("'5s'", "'3s'"));
-}
-
-#[test]
-fn a_pause_is_not_blamed_for_what_a_fast_clock_does() {
-    let old = "put = { key = 'k', value = 'old', via = 'A' }";
-    let new = "put = { key = 'k', value = 'new', via = 'B' }";
-    let steps = [
-        (1, "skew = { node = 'A', by = '1m' }"),
-        (2, "pause = 'A'"),
-        (3, old),
-        (5, new),
-        (6, "resume = 'A'"),
-    ];
-    warns_unless(&file("nodes = 3\ncoordinator = 'any'", &steps), "because it waited", ("'6s'", "'4s'"));
+fn the_settings_of_cassandra_without_its_rules() {
+    let file = file("", &[(1, PUT)]).replace("rules = 'cassandra'", "rules = 'dynamo'");
+    warns_unless(&file, "write rules = \"cassandra\"", ("rules = 'dynamo'", "rules = 'cassandra'"));
+    assert_eq!(warnings(&file.replace("preset = 'cassandra'", "r = 'quorum'")), [""; 0]);
 }
 
 #[test]
@@ -222,7 +189,7 @@ fn equal_timestamps_that_cassandra_resolves_by_content() {
 
 #[test]
 fn too_few_nodes_for_a_request_that_riak_serves_with_vnodes() {
-    let riak = |cluster, steps| file(cluster, steps).replace("cassandra", "riak");
+    let riak = |cluster, steps| file(cluster, steps).replace("'cassandra'\nrules = 'cassandra'", "'riak'");
     let warning = "needs 2 distinct nodes and had 1. Riak counts vnodes";
     for cluster in ["nodes = 1", "nodes = 1\nquorum = 'strict'"] {
         warns_unless(&riak(cluster, &[(1, PUT)]), warning, ("nodes = 1", "nodes = 2"));
@@ -243,7 +210,7 @@ fn too_few_nodes_for_a_request_that_riak_serves_with_vnodes() {
 fn a_tombstone_that_riak_returns_as_a_sibling() {
     let blind = "put = { key = 'k', value = 'w', context = 'none' }";
     let steps = [(1, PUT), (2, "delete = { key = 'k' }"), (3, blind), (4, "get = { key = 'k' }")];
-    let riak = file("", &steps).replace("cassandra", "riak");
+    let riak = file("", &steps).replace("'cassandra'\nrules = 'cassandra'", "'riak'");
     warns_unless(&riak, "Riak also returns the tombstone", (", context = 'none'", ""));
 }
 
@@ -272,15 +239,6 @@ fn a_hint_that_is_older_than_the_grace_period() {
         "older than the grace period",
         ("'2m'", "'30s'"),
     );
-}
-
-#[test]
-fn a_further_replica_that_is_asked_late_or_at_each_quorum() {
-    let file = second_format("", "{ crash = 'B' }, { get = { key = 'k', r = 'quorum' } }");
-    warns_unless(&file, "asked C only after half the timeout", ("crash = 'B'", "crash = 'C'"));
-    let file = file.replace("'quorum'", "'each-quorum'")
-        + "datacenters = { east = ['A', 'B', 'C'], west = ['D', 'E', 'F'] }";
-    warns_unless(&file, "no further replica at EACH_QUORUM", ("crash = 'B'", "crash = 'C'"));
 }
 
 #[test]
@@ -329,15 +287,6 @@ fn a_restart_that_extends_the_grace_period() {
         "The restart of A at 9 s began the grace period of op1's tombstone again",
         ("= 10 }", "= 5 }"),
     );
-}
-
-#[test]
-fn a_second_further_replica() {
-    let file = placed(
-        "r = 'one'",
-        "{ crash = 'A' }, { crash = 'B' }, { at = '100ms', get = { key = 'k', via = 'E' } }",
-    );
-    warns_unless(&file, "asked B in place of a silent replica, and also C", ("via = 'E'", "via = 'C'"));
 }
 
 #[test]
