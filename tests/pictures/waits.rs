@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use ringside_core::NodeId;
 use ringside_scene::{Selection, Story, View};
 use ringside_sim::scenario::span;
+use ringside_sim::trace::Event;
 use ringside_sim::{Act, Recording, ScenarioFile, What};
 
 use super::dice::Dice;
@@ -22,7 +23,17 @@ pub(super) const DURATIONS: &[Rule] = &[
         Some(took(s, said[0])? && coordinates(s, said[1])? && has_waited && last_sender(s)? == fallback)
     }),
     ("It took {}: {} waited for {}.", |s, said| {
-        Some(took(s, said[0])? && coordinates(s, said[1])? && last_sender(s)? == s.node(said[2])?)
+        let (op, trace) = (s.op?, s.reading.run.trace());
+        let was_queued =
+            s.reading.events().any(|(_, event)| matches!(event.what, What::Took(_, it) if it == op.request));
+        let waited = op.end.as_ref()?.at.since(trace.time_of(op.coordinator?.1));
+        let is_main_part = !was_queued || waited.times(2) > op.end.as_ref()?.at.since(op.start);
+        Some(
+            took(s, said[0])?
+                && coordinates(s, said[1])?
+                && last_sender(s)? == s.node(said[2])?
+                && is_main_part,
+        )
     }),
     ("It took {}: the copy of the coordinator {} was enough.", |s, said| {
         Some(took(s, said[0])? && coordinates(s, said[1])? && replies(s.op?) == [s.node(said[1])?])
@@ -39,6 +50,16 @@ pub(super) const DURATIONS: &[Rule] = &[
     ("It took {}: {}, which forwarded it, is slow.", |s, said| {
         let has_forwarded = s.op?.via == s.node(said[1])? && !coordinates(s, said[1])?;
         Some(took(s, said[0])? && has_forwarded && is_slow(s, said[1])?)
+    }),
+    ("It took {}: {} was paused.", |s, said| {
+        let (op, node) = (s.op?, s.node(said[1])?);
+        let resumes =
+            |(at, event): (u64, &Event)| at > op.start_at && event.act() == Some(&Act::Resume(node));
+        Some(
+            took(s, said[0])?
+                && (op.via == node || coordinates(s, said[1])?)
+                && s.reading.events().any(resumes),
+        )
     }),
     ("It took {}.", |s, said| took(s, said[0])),
 ];
@@ -94,7 +115,12 @@ fn a_wait_is_put_down_to_its_true_cause() {
     let mut used = BTreeSet::new();
     let silent_replica = "ringside = 2\ncluster = { preset = 'cassandra', nodes = 3, timeout = '100ms' }
         step = [{ crash = 'cart#2' }, { get = { key = 'cart', via = 'cart#1' } }]";
-    for file in (0..300).map(story).chain([silent_replica.to_owned()]) {
+    let paused = (300..340).map(|seed| {
+        let pause = format!("step = [{{ pause = '{}' }},", ["A", "B", "C"][seed as usize % 3]);
+        let resumes = ["A", "B", "C"].map(|node| format!("{{ at = '90ms', resume = '{node}' }}")).join(", ");
+        story(seed).replace("step = [", &pause).replace("} }]", &format!("}} }}, {resumes}]"))
+    });
+    for file in (0..300).map(story).chain(paused).chain([silent_replica.to_owned()]) {
         let mut run = Recording::open(ScenarioFile::parse(&file).expect(&file), Vec::new());
         run.run_story(4_000);
         let op = &run.trace().requests()[0];
@@ -112,4 +138,18 @@ fn a_wait_is_put_down_to_its_true_cause() {
         }
     }
     assert_eq!(used.len(), DURATIONS.len(), "{used:#?}");
+}
+
+#[test]
+fn a_speculative_retry_is_named_although_it_takes_only_milliseconds() {
+    let file = "ringside = 2\ncluster = { preset = 'cassandra', nodes = 3 }
+        step = [{ crash = 'cart#2' }, { get = { key = 'cart', via = 'cart#1' } }]";
+    let mut run = Recording::open(ScenarioFile::parse(file).expect(file), Vec::new());
+    run.run_story(4_000);
+    let get = &run.trace().requests()[0];
+    let end = get.end.as_ref().expect("it has ended");
+    let (snapshot, selection) = (&run.snapshot(end.position), &Selection::default());
+    let view = View { recording: &run, snapshot, position: end.position, now: end.at, selection };
+    let caption = Story::of(&run).show(&view, false, |scene| scene.with_durations().caption().whole());
+    assert!(caption.contains("It took 4 ms: A waited for B before it asked C."), "{caption}");
 }

@@ -3,6 +3,7 @@
 use super::progress::Progress;
 use crate::View;
 use ringside_core::{Kind, NodeId, Span};
+use ringside_sim::faults::Fault;
 use ringside_sim::{Act, Op, OpOutcome, Trace, What};
 
 /// Without a slow node, shorter durations differ by chance, and would suggest that a larger quorum can be faster.
@@ -27,6 +28,8 @@ pub(crate) enum Awaited {
     NotSlow(Vec<NodeId>),
     /// The node that the client asked, or the coordinator, is slow. So every message of the request is.
     SlowHub(NodeId),
+    /// The request spent most of its time queued at this paused node: the one that the client asked, or the coordinator.
+    PausedHub(NodeId),
     /// This node's response completed the quorum.
     Node(NodeId),
     /// The coordinator gave up on a replica, and the response of its fallback, or of a further replica, completed the quorum.
@@ -48,7 +51,9 @@ impl Lag {
 
     /// Whether the duration has a cause, and is not only luck.
     pub(crate) fn is_notable(&self) -> bool {
-        self.has_slow_node || self.took >= LEAST_NOTABLE
+        self.has_slow_node
+            || self.took >= LEAST_NOTABLE
+            || matches!(self.awaited, Some(Awaited::Silent { .. }))
     }
 }
 
@@ -58,6 +63,9 @@ fn awaited(view: &View<'_>, op: &Op, slow: &[NodeId]) -> Option<Awaited> {
     let (coordinator, since) = op.coordinator?;
     if view.position == op.start_at {
         return Some(Awaited::Nobody);
+    }
+    if let Some(node) = paused_hub(view, op) {
+        return Some(Awaited::PausedHub(node));
     }
     let hub = [coordinator, op.via]
         .into_iter()
@@ -81,6 +89,21 @@ fn awaited(view: &View<'_>, op: &Op, slow: &[NodeId]) -> Option<Awaited> {
     let spared: Vec<NodeId> = slots.iter().map(|slot| slot.node).filter(|node| slow.contains(node)).collect();
     let is_spared = !spared.is_empty() && !slow.iter().any(|node| counted.contains(node));
     hub.or(Some(if is_spared { Awaited::NotSlow(spared) } else { Awaited::Node(response.from) }))
+}
+
+/// The node whose pause has held a request up for at least half of its duration. The view is at the request's answer.
+fn paused_hub(view: &View<'_>, op: &Op) -> Option<NodeId> {
+    let (coordinator, since) = op.coordinator?;
+    let [begun, answered] = [since, view.position].map(|position| view.trace().time_of(position));
+    view.recording.faults().all().iter().find_map(|period| {
+        let Fault::Paused(node) = period.fault else { return None };
+        let resumed = period.to.filter(|to| (op.start_at..=view.position).contains(&to.position))?.at;
+        // A coordinator's pause is harmless if it ends before the message that the request waits for arrives.
+        let was_queued = node == op.via && period.covers(op.start_at)
+            || node == coordinator && [begun, answered].contains(&resumed);
+        let is_long = resumed.since(period.from.at.max(op.start)).times(2) >= answered.since(op.start);
+        (was_queued && is_long).then_some(node)
+    })
 }
 
 /// If a timer made a get ask a `further` replica: the first one that it had asked before, and whose reply has not counted.

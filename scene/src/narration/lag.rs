@@ -19,6 +19,7 @@ impl Lag {
                 format!("the coordinator {coordinator} is slow")
             }
             Some(Awaited::SlowHub(node)) => format!("{}, which forwarded it, is slow", view.name(*node)),
+            Some(Awaited::PausedHub(node)) => format!("{} was paused", view.name(*node)),
             Some(Awaited::Node(node)) => format!("{coordinator} waited for {}", view.name(*node)),
             Some(Awaited::Silent { replica, fallback }) => {
                 format!(
@@ -43,7 +44,8 @@ impl Lag {
             }
             Some(Awaited::Nobody) => ", waiting for no other node".to_owned(),
             Some(Awaited::NotSlow(nodes)) => format!(", without waiting for {}", text::few(view, nodes)),
-            Some(Awaited::Node(_) | Awaited::Silent { .. } | Awaited::SlowHub(_)) | None => String::new(),
+            Some(Awaited::Node(_) | Awaited::Silent { .. } | Awaited::SlowHub(_) | Awaited::PausedHub(_))
+            | None => String::new(),
         };
         format!("taken {own} instead of {other}{cause}")
     }
