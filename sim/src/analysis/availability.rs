@@ -176,6 +176,8 @@ impl Availability {
         }
         if !surviving.is_empty() {
             assumptions.push("A datacenter is down. Requests that are sent there fail, and are not counted.");
+        } else if setup.centres.len() > 1 {
+            assumptions.push("Requests that are sent to a lost datacenter fail, and are not counted.");
         }
         if model.sloppy {
             assumptions.push("Quorums are sloppy: fallbacks count, so a get that succeeds may miss data.");
