@@ -112,39 +112,27 @@ pub(crate) fn walk() -> Vec<NodeId> {
     setup().ring().preference(&key(), 5)
 }
 
-pub(crate) fn put(id: &str, via: NodeId, value: &str) -> Act {
-    let kind = OperationKind::Put { value: Value::new(value), context: Carried::Session };
+fn request(id: &str, client: &str, via: NodeId, kind: OperationKind) -> Act {
     Act::Operation(Operation {
         id: id.into(),
-        client: "alice".into(),
+        client: client.into(),
         via,
         chooses_node: false,
         key: key(),
         kind,
     })
+}
+
+pub(crate) fn put(id: &str, via: NodeId, value: &str) -> Act {
+    request(id, "alice", via, OperationKind::Put { value: Value::new(value), context: Carried::Session })
 }
 
 pub(crate) fn get(id: &str, via: NodeId) -> Act {
-    Act::Operation(Operation {
-        id: id.into(),
-        client: "bob".into(),
-        via,
-        chooses_node: false,
-        key: key(),
-        kind: OperationKind::Get,
-    })
+    request(id, "bob", via, OperationKind::Get)
 }
 
 pub(crate) fn delete(id: &str, via: NodeId) -> Act {
-    let kind = OperationKind::Delete { context: Carried::Session };
-    Act::Operation(Operation {
-        id: id.into(),
-        client: "alice".into(),
-        via,
-        chooses_node: false,
-        key: key(),
-        kind,
-    })
+    request(id, "alice", via, OperationKind::Delete { context: Carried::Session })
 }
 
 pub(crate) fn any(kind: Kind) -> ringside_sim::Matcher {

@@ -3,7 +3,8 @@
 use super::writes::{Defeat, has};
 use crate::View;
 use ringside_core::node::anti_entropy::Comparison;
-use ringside_core::{Key, Kind, Message, NodeId, Note, RequestId, Siblings, Transfer};
+use ringside_core::{Key, Kind, Message, NodeId, Note, RequestId, Siblings, Transfer, Wake};
+use ringside_sim::trace::Loss;
 use ringside_sim::{Event, MessageRecord, Op, Recording, Trace, What};
 
 /// A write that a node dropped on arrival, since the node held another write that wins under last-write-wins.
@@ -38,6 +39,16 @@ pub(crate) fn receivers<'a>(messages: impl Iterator<Item = &'a MessageRecord>) -
         }
     }
     nodes
+}
+
+/// Whether a message was sent because its get was slower than most reads.
+pub(crate) fn is_speculative(trace: &Trace, message: &MessageRecord) -> bool {
+    trace.event(message.sent_at).is_some_and(|event| matches!(event.what, What::Woke(_, Wake::SlowRead(_))))
+}
+
+/// Whether its receiver discards a message, at any time in the run, because it is older than the timeout.
+pub(crate) fn expires(message: &MessageRecord) -> bool {
+    message.fate.is_some_and(|fate| fate.lost == Some(Loss::Expired))
 }
 
 /// Whether a request is a get that asks only as many replicas as it needs.

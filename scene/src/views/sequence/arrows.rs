@@ -5,8 +5,8 @@ use super::replies::{merged_by, newest};
 use crate::View;
 use crate::draw::mark::Thing;
 use crate::facts::answer::Reply;
-use crate::facts::delivery::was_lost;
 use crate::facts::delivery::{carried, discards, hint_changed, is_counted, repairs};
+use crate::facts::delivery::{is_speculative, was_lost};
 use crate::facts::movement::keys_in;
 use crate::facts::probe;
 use crate::facts::writes::Defeat;
@@ -523,6 +523,9 @@ impl<'v, 'a> Labeller<'v, 'a> {
             Message::Forward { .. } => plain("forward"),
             Message::NotServed { .. } => plain("not served"),
             Message::Gossip(_) => plain("gossip"),
+            Message::Read { .. } if is_speculative(view.trace(), record) => {
+                Label::words(view.word("speculative retry"), Tone::Mechanism)
+            }
             Message::Read { .. } | Message::Collect { .. } | Message::CollectAck { .. } => {
                 plain(text::kind(content.kind()))
             }

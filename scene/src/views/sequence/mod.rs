@@ -30,6 +30,7 @@ mod tests;
 use super::below::entries;
 use super::{Experiment, Row};
 use crate::draw::canvas::Canvas;
+use crate::facts::delivery::expires;
 use crate::facts::small::is_small;
 use crate::narration::text;
 use crate::story::detail::Detail;
@@ -220,6 +221,7 @@ fn sentence(view: &View<'_>, arrow: &Arrow<'_>) -> String {
             let fate = match message.fate.filter(|fate| fate.position <= view.position) {
                 None if message.way(view.position).is_none() => "held".to_owned(),
                 None => "in flight".to_owned(),
+                Some(_) if expires(message) => "expired".to_owned(),
                 Some(fate) if fate.lost.is_some() => "lost".to_owned(),
                 Some(fate) => format!("arrived after {}", text::rounded(fate.at.since(message.sent))),
             };

@@ -21,7 +21,7 @@ use crate::draw::placer::Clearance;
 use crate::draw::placer::{ANY_LINES, Placer};
 use crate::facts::answer::Flaw;
 use crate::facts::delivery::is_late;
-use crate::facts::delivery::was_lost;
+use crate::facts::delivery::{expires, was_lost};
 use crate::facts::probe::is_probe;
 use crate::narration::label;
 use crate::views::callouts;
@@ -363,19 +363,22 @@ impl<'d, 'a> Picture<'d, 'a> {
         Some(rect)
     }
 
-    /// Writes an arrow's secondary text next to the box of its main `label`: a verdict such as `stale`, `held`, or
-    /// the name of a mechanism.
+    /// Writes an arrow's secondary text next to the box of its main `label`: a verdict such as `stale`, `held`, `expired`,
+    /// or the name of a mechanism.
     fn annotate(&self, index: usize, label: Option<Rect>, labels: &mut Labels<'_>) {
         let style = self.diagram.style;
         let arrow = &self.diagram.arrows[index];
         let Bow { from, to, .. } = self.lines[index];
         let is_answer = matches!(arrow.role, Role::Answer(_));
+        let is_expired =
+            matches!(arrow.role, Role::Message(message) if expires(message) && self.is_lost(message));
         let has_one_label = !arrow.label.has_chips() || arrow.label.words.is_empty();
         let (words, lettering, ink) = match self.flaws[index].filter(|flaw| !flaw.is_failure()) {
             Some(flaw) if flaw.is_alarm() => {
                 (label::marked(self.view, flaw), Lettering::plain(style.size).bold(), Ink::Alarm)
             }
             Some(flaw) => (self.view.word(flaw.word()), Lettering::plain(style.size), Ink::Muted),
+            None if is_expired => (self.view.word("expired"), Lettering::plain(style.size), Ink::Muted),
             None if is_held(arrow) && has_one_label => {
                 (self.view.word("held"), Lettering::plain(style.size), Ink::Muted)
             }
@@ -384,7 +387,8 @@ impl<'d, 'a> Picture<'d, 'a> {
         };
         let places = |words: &str| {
             let size = Size::new(lettering.width(words), lettering.size * LINE);
-            let mut places = label.map(|label| beside(label, size)).unwrap_or_default();
+            let anchor = if is_expired { Some(Rect::new(to, Size::new(12.0, 12.0))) } else { label };
+            let mut places = anchor.map(|anchor| beside(anchor, size)).unwrap_or_default();
             if is_answer {
                 let before_the_tip = to.moved(0.0, (size.height / 2.0 + 4.0).copysign(from.y - to.y));
                 places.extend(beside(Rect::new(before_the_tip, Size::new(6.0, 0.0)), size));

@@ -528,6 +528,21 @@ fn a_clock_that_is_corrected_has_a_band_while_it_is_wrong() {
 }
 
 #[test]
+fn a_speculative_retry_and_an_expired_write_are_named() {
+    let cassandra = "ringside = 2\ncluster = { preset = 'cassandra', nodes = 3, hinted_handoff = false }";
+    for (steps, word) in [
+        ("{ crash = 'k#2' }, { get = { key = 'k', via = 'k#1' } }", "speculative retry"),
+        (
+            "{ pause = 'C' }, { put = { key = 'k', value = 'v', via = 'A' } }, { at = '3s', resume = 'C' }",
+            "expired",
+        ),
+    ] {
+        let run = run(&format!("{cassandra}\nstep = [{steps}]"));
+        assert_shows(&marks(&run, run.end(), FENCE), &[word]);
+    }
+}
+
+#[test]
 fn a_message_that_outlasts_the_right_side_is_drawn_to_its_time() {
     let mut left = run("ringside = 2
         data = { k = 'v' }

@@ -63,7 +63,7 @@ const LABELS: &[&str] = &[
     "read repair", "hinted handoff", "hint, no change", "anti-entropy", "hashes", "keys", "fetch", "{n} values",
     "probe", "forward", "not served", "gossip", "own copy", "stale copy", "discarded: {reason}", "disk wiped",
     "old snapshot restored", "1 hint expired", "{n} hints expired", "partitioned from {nodes}", "partitioned",
-    "split", "{time} later", "tombstone collected",
+    "split", "{time} later", "tombstone collected", "speculative retry", "expired",
     "join", "leave", "removal", "replacement", "new N",
     // Settings that change, and their values. "Quorum" and "Read repair" are also controls.
     "{setting} = {value}", "{n} more settings", "Hinted handoff", "Anti-entropy", "Gossip", "Gossip fan-out",
