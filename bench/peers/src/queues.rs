@@ -12,6 +12,9 @@ use std::collections::{BinaryHeap, VecDeque};
 #[path = "../../../sim/src/world/queue.rs"]
 mod ours;
 
+/// A message on its way, and when it was sent.
+type Packet = (ringside_core::Envelope, Time);
+
 mod host {
     /// The largest thing that waits at a paused node.
     pub(super) type Waiting = ringside_core::Envelope;
