@@ -289,11 +289,11 @@ const HOLDINGS: &[Rule] = &[
                 coordinated.flat_map(|op| if of_get { s.reading.writers(op.own.as_ref()) } else { vec![op] });
             here.any(|it| it == write)
         };
-        Some(stamped(s, said[1], shown)?.into_iter().any(is_there))
+        Some(stamped(s, said[1], shown).into_iter().any(is_there))
     }),
     ("{} keeps {} for {}, @ {}.", |s, said| {
         let (holder, key) = (s.node(said[0])?, s.key?);
-        Some(stamped(s, said[1], said[3])?.iter().any(|write| s.reading.kept(holder, key).contains(write)))
+        Some(stamped(s, said[1], said[3]).iter().any(|write| s.reading.kept(holder, key).contains(write)))
     }),
     ("{} ({}), by {}: {}; {}.", version),
     ("{} considers {} {}, phi {}", |s, said| {
@@ -371,12 +371,22 @@ fn discarded(s: &Subject<'_>, nodes: &str, put: &Op) -> Option<bool> {
     })
 }
 
-/// The writes that are shown as this value, or as `deleted`, and have this timestamp to within 1 ms.
-fn stamped<'a>(s: &Subject<'a>, value: &str, timestamp: &str) -> Option<Vec<&'a Op>> {
-    let shown = shown_timestamp(timestamp)?;
+/// Whether a write's timestamp is the one that is shown, apart from digits that are cut off.
+fn has_timestamp(reading: &Reading<'_>, write: &Op, shown: &str) -> bool {
+    shown_timestamp(shown).is_some_and(|shown| {
+        // From a minute on, a timestamp may stop at its minutes or seconds.
+        let (length, exact) = (shown.unsigned_abs(), reading.timestamp(write));
+        let is_last = |unit: &u64| length >= 60_000_000 && length.is_multiple_of(*unit);
+        let unit = [60_000_000, 1_000_000].into_iter().find(is_last).unwrap_or(1_000);
+        (length..length + unit).contains(&exact.unsigned_abs()) && shown.signum() * exact.signum() >= 0
+    })
+}
+
+/// The writes that are shown as this value, or as `deleted`, and with this timestamp.
+fn stamped<'a>(s: &Subject<'a>, value: &str, timestamp: &str) -> Vec<&'a Op> {
     let mut writes = s.writes(if value == "deleted" { "the delete" } else { value });
-    writes.retain(|write| s.reading.timestamp(write).abs_diff(shown) < 1_000);
-    Some(writes)
+    writes.retain(|write| has_timestamp(s.reading, write, timestamp));
+    writes
 }
 
 /// `B holds milk, @ 5 ms, stale.`
@@ -388,15 +398,7 @@ fn holds(s: &Subject<'_>, said: &[&str]) -> Option<bool> {
     }
     let (values, stamp) =
         values.split_once(", @ ").map_or((values, None), |(values, stamp)| (values, Some(stamp)));
-    let is_stamped = |stamp: &str| {
-        shown_timestamp(stamp).is_some_and(|shown| {
-            // From a minute on, a timestamp may stop at its minutes or seconds.
-            let (length, exact) = (shown.unsigned_abs(), reading.timestamp(own[0]));
-            let is_last = |unit: &u64| length >= 60_000_000 && length.is_multiple_of(*unit);
-            let unit = [60_000_000, 1_000_000].into_iter().find(is_last).unwrap_or(1_000);
-            (length..length + unit).contains(&exact.unsigned_abs()) && shown.signum() * exact.signum() >= 0
-        })
-    };
+    let is_stamped = |stamp| has_timestamp(reading, own[0], stamp);
     let nodes = reading.run.setup().nodes().filter(|node| reading.counts(*node, key));
     let is_news = |write: &Op| own.iter().all(|held| *held != write && !reading.beats(held, write));
     let lacks = nodes.flat_map(|node| reading.kept(node, key)).any(is_news);
