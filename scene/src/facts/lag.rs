@@ -98,7 +98,7 @@ fn paused_hub(view: &View<'_>, op: &Op) -> Option<NodeId> {
     view.recording.faults().all().iter().find_map(|period| {
         let Fault::Paused(node) = period.fault else { return None };
         let resumed = period.to.filter(|to| (op.start_at..=view.position).contains(&to.position))?.at;
-        // A coordinator's pause is harmless if it ends before the message that the request waits for arrives.
+        // The request itself, its forward or its last response must have been in the node's queue.
         let was_queued = node == op.via && period.covers(op.start_at)
             || node == coordinator && [begun, answered].contains(&resumed);
         let is_long = resumed.since(period.from.at.max(op.start)).times(2) >= answered.since(op.start);

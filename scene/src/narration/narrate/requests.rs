@@ -275,7 +275,7 @@ pub(super) fn timeout(view: &View<'_>, event: &Event, node: NodeId, request: Req
     Sentence { lead, rest: why }.and(fallbacks(view, event, node).trim_start()).and(&repairs(view, event))
 }
 
-/// Narrates the timer of a get that still lacks answers after half of its remaining time, and so asks further replicas.
+/// Narrates the timer at which a get that still lacks answers asks further replicas. `why` is [`HALF_TIME`] or [`SLOW_READ`].
 pub(super) fn further_read(view: &View<'_>, event: &Event, node: NodeId, get: &Op, why: &str) -> Sentence {
     let name = view.name(node);
     let further = asked_in(view.trace(), event, get);

@@ -320,7 +320,7 @@ impl<'d, 'a> Picture<'d, 'a> {
             let mut tries = [(plain, limit.min(LANE)), (places, limit)].into_iter().chain(last_resort);
             tries.find_map(|(places, limit)| labels.take(&places, size, own, limit))
         };
-        // A label is shortened only if that covers fewer arrows.
+        // A label is shortened only if that covers fewer arrows, or if it would cover more than six.
         let limits = (0..=6).map(|arrows| LANE + ARROW * arrows).filter(|_| whole.is_some());
         let tries = limits.flat_map(|most| whole.iter().chain([arrow]).map(move |it| (it, most.min(limit))));
         let (arrow, rect) =
