@@ -38,7 +38,7 @@ pub struct Config {
     pub read_repair: ReadRepair,
     /// Whether another node stores a hint for a replica that is believed down (Dynamo §4.6). Default `true`.
     pub hinted_handoff: bool,
-    /// How long a hint is kept before it expires. Default 3 h.
+    /// How long a hint is kept or, under [`RuleSet::Cassandra`], for how long an outage gets hints. Default 3 h.
     pub hint_window: Span,
     /// How often a node compares Merkle trees with a peer (Dynamo §4.7); `None` turns this off. Default 10 s.
     pub anti_entropy: Option<Span>,
@@ -76,11 +76,21 @@ pub enum RuleSet {
     /// Those of the Dynamo paper.
     #[default]
     Dynamo,
-    /// Cassandra's. Under [`ReadFanout::Needed`], a get makes a [speculative retry](crate::node::speculation), and prefers the
-    /// replicas that answer fast.
+    /// Cassandra's:
     ///
-    /// The other rules are up to the host: to pass the client's timestamp as [`Now::wall`](crate::Now::wall), and to discard
-    /// requests that are older than the timeout.
+    /// - Under [`ReadFanout::Needed`], a get makes a [speculative retry](crate::node::speculation), and prefers the replicas that
+    ///   answer fast.
+    /// - The hint window limits [the outage that gets hints](crate::node::hints::HintWindow::Outage).
+    /// - Under [`Versions::LastWriteWins`], the grace period counts from the delete's timestamp, and
+    ///   [content breaks ties](crate::version::Ties::ByContent).
+    /// - A new N [takes effect at once](Config::changes_n_at_once).
+    ///
+    /// The other rules are up to the host:
+    ///
+    /// - Pass the client's timestamp as [`Now::wall`](crate::Now::wall).
+    /// - Discard requests that are older than the timeout.
+    /// - Begin a [repair](crate::Input::Repair) only if the node reaches all its peers, and repeat it once its exchanges have ended.
+    /// - Make a ring with datacenters [with these rules](crate::ring::RingOptions::with_rules).
     Cassandra,
 }
 
@@ -102,7 +112,7 @@ pub enum Versions {
     Dotted,
     /// One version vector for all siblings, as in Dynamo §4.4. It cannot distinguish siblings, so obsolete ones accumulate.
     Plain,
-    /// Keeps only the version with the highest timestamp, taken from its coordinator's wall clock. Ties are broken by actor.
+    /// Keeps only the version with the highest timestamp, taken from its coordinator's wall clock. See [`Ties`](crate::version::Ties).
     LastWriteWins,
 }
 

@@ -289,6 +289,7 @@ fn a_ring_keeps_its_options_and_has_its_released_form_without_them() {
     let options = RingOptions::default().with_merkle(merkle::Shape::new(2, 2).unwrap());
     let options =
         options.with_token("A", 10).unwrap().with_vnodes("B", 2).unwrap().with_key(key(0), 5).unwrap();
+    let options = options.with_rules(RuleSet::Cassandra);
     let placed = cluster().with_ring(&options).unwrap();
     assert_eq!(crossed(placed.ring()).options(), &options);
     let outside = serde_json::to_string(placed.ring()).unwrap().replace(r#"{"Size":100}"#, r#"{"Size":7}"#);
@@ -315,5 +316,25 @@ fn a_config_keeps_each_routing_under_either_quorum() {
         assert_eq!(crossed(&config), config);
         let json = serde_json::to_string(&config).unwrap();
         assert_eq!(json.contains("With"), bits > 1, "the defaults add nothing: {json}");
+    }
+}
+
+#[test]
+fn a_disk_keeps_the_beginning_of_an_outage_only_where_that_limits_hints() {
+    for (rules, entries) in [(RuleSet::Dynamo, 1), (RuleSet::Cassandra, 2)] {
+        let config =
+            Config { rules, n: 2, r: 1, w: 1, quorum: Quorum::Strict, gossip: None, ..Config::default() };
+        let mut node =
+            Cluster::new(config, &["A", "B"]).unwrap().start(Start::default(), Disk::default()).unwrap();
+        // B never answers, so each put renews A's hint for it at the timeout.
+        for second in 0..2 {
+            let (now, out) = (Time::ZERO + Span::from_secs(second), &mut Outbox::new());
+            let ask = Ask::Put { value: Value::new("milk"), context: None };
+            node.handle(Now::at(now), Input::Asked(Request { id: RequestId(second), key: key(0), ask }), out);
+            node.handle(Now::at(now + Span::from_millis(500)), Input::Woke, out);
+        }
+        let hints = &node.disk().hints;
+        assert_eq!((hints.len(), &crossed(hints)), (1, hints));
+        assert_eq!(serde_json::to_value(hints).unwrap().as_array().unwrap().len(), entries);
     }
 }

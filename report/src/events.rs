@@ -102,6 +102,9 @@ impl Writer<'_> {
             What::Woke(node, Wake::AntiEntropy) => {
                 json!({ "event": "woke", "node": self.node(*node), "why": "anti-entropy" })
             }
+            What::Woke(node, Wake::SecondPass) => {
+                json!({ "event": "woke", "node": self.node(*node), "why": "second-pass" })
+            }
             What::GaveUp(request) => json!({ "event": "gave-up", "op": self.op(*request) }),
         };
         if let Json::Object(what) = what {

@@ -22,6 +22,7 @@ mod nodes;
 mod one_message;
 mod queue;
 mod quiet;
+mod repairs;
 mod requests;
 mod round_trips;
 mod routing;
@@ -49,6 +50,7 @@ use host::Host;
 use load::Load;
 use lost_writes::LostWrites;
 use queue::{Due, Queue, Rank};
+use repairs::FirstPass;
 use ringside_core::hash::Fingerprint;
 use ringside_core::{
     Config, Envelope, Founders, Input, Members, Message, Node, NodeId, Outbox, Plan, RequestId, Ring,
@@ -70,6 +72,7 @@ pub struct World {
     followers: Arc<BTreeMap<String, Vec<(u32, Span)>>>,
     /// The untimed steps that are waiting, each with the effects of the previous step that must finish first.
     untimed: Vec<(u32, Rest)>,
+    first_passes: Vec<FirstPass>,
     /// While data is preloaded: the messages to deliver directly, bypassing the network.
     direct: Option<Vec<Envelope>>,
     founders: Founders,
@@ -161,6 +164,7 @@ impl World {
         let mut world = Self {
             followers: Arc::default(),
             untimed: Vec::new(),
+            first_passes: Vec::new(),
             direct: None,
             founders,
             now: Time::ZERO,
@@ -279,7 +283,7 @@ impl World {
     pub(crate) fn in_flight(&self) -> impl Iterator<Item = &Message> + '_ {
         self.queue.iter().filter_map(|due| match due {
             Due::Arrival(_, packet, _) => Some(&packet.envelope.message),
-            Due::Waited(..) | Due::Step(_) | Due::Load(_) => None,
+            Due::Waited(..) | Due::Step(_) | Due::Load(_) | Due::SecondPass(_) => None,
         })
     }
 
@@ -323,7 +327,9 @@ impl World {
     fn newest_members(&self) -> &Members {
         let disks = self.hosts.iter().map(|host| &host.disk().members);
         let all = std::iter::once(self.founders.members()).chain(disks);
-        all.max_by_key(|members| members.plan().map(|plan| plan.rank())).expect("there are founders")
+        // Where N changes at once, plans of one rank differ in it, since a node that is down has the N from before.
+        let recency = |plan: &Arc<Plan>| (plan.rank(), plan.replicas() == self.config.n);
+        all.max_by_key(|members| members.plan().map(recency)).expect("there are founders")
     }
 
     /// The ring that all nodes began with.
@@ -362,6 +368,7 @@ impl World {
                 Due::Arrival(id, packet, lost) => self.arrive(id, packet, lost, log),
                 Due::Load(at) => self.ask_next(at, log),
                 Due::Waited(node, waiting) => self.take(node, waiting, log),
+                Due::SecondPass(node) => self.second_pass(node, log),
             },
             Next::Wake(node) => {
                 self.wakes.pop_first();

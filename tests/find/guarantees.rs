@@ -42,7 +42,12 @@ impl Dice {
                 "quorum = 'sloppy'",
             ]),
             *self.pick(&["versions = 'dotted'", "versions = 'last-write-wins'"]),
-            *self.pick(&["", "", "rules = 'cassandra'", "rules = 'cassandra'; read_fanout = 'needed'"]),
+            *self.pick(&[
+                "",
+                "",
+                "rules = 'cassandra'",
+                "rules = 'cassandra'; hint_holder = 'coordinator'; read_fanout = 'needed'",
+            ]),
             *self.pick(&["read_repair = 'blocking'", "read_repair = 'async'"]),
             *self.pick(&["", "", "tombstones = '10d'", "tombstones = '2s'", "tombstones = 'all-replicas'"]),
             *self.pick(&["", "", "sync = '100ms'", "hint_window = '2s'", "anti_entropy = 'off'"]),

@@ -63,7 +63,7 @@ pub(crate) const RULES: &[Rule] = &[
         let is_fallback = |node| asked.contains(&node) && !s.reading.preference(op).contains(&node);
         Some(believes(s, coordinator, said[1])? && s.all(said[2], is_fallback)?)
     }),
-    ("Node {} skips {}.", |s, said| believes(s, s.node(said[0])?, said[1])),
+    ("Node {} skips {}.", |s, said| believes(s, s.node(said[0])?, &said[1].replace("suspected", "suspects"))),
     ("Node {} skipped {}.", |s, said| {
         believes(s, s.node(said[0])?, &said[1].replace("suspected", "suspects"))
     }),

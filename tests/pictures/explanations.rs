@@ -36,6 +36,19 @@ const OUTCOMES: &[Rule] = &[
     ("None of the nodes that answered held anything for the key.", |s, _| {
         Some(s.reading.returned(s.op?).is_empty())
     }),
+    ("The answers that counted were empty, but one that did not count had {} ({}).", |s, said| {
+        let (get, write) = (s.op?, s.write(said[0])?);
+        let then = Reading::at(s.reading.run, get.start_at);
+        let are_empty = replies(get).iter().all(|node| then.kept(*node, &get.key).is_empty());
+        Some(are_empty && s.reading.returned(get).contains(&write))
+    }),
+    ("W = any: {} had no ack by its timeout, and acknowledged the write all the same.", |s, said| {
+        Some(
+            s.op?.coordinator?.0 == s.node(said[0])?
+                && replies(s.op?).is_empty()
+                && succeeded(s.op?, u64::MAX),
+        )
+    }),
     ("{} held {} ({}): that is the answer.", |s, said| is_the_answer(s, said[0], said[1])),
     ("The newest version that {} held is {} ({}).", |s, said| {
         Some(!s.reading.last_write_wins() && is_the_answer(s, said[0], said[1])?)

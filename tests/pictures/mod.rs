@@ -90,10 +90,30 @@ const SEEDS: Range<u64> = 0..160;
 /// The moments of a story at which every view is laid out. Its statements are checked at every beat.
 const LAID_OUT: usize = 2;
 
-/// Stories for sentences that generated ones hardly ever have: a datacenter without a quorum, an ack before a sync, a forward to
+/// Stories for sentences that generated ones hardly ever have: a write past the hint window and a failed repair, a local get whose
+/// value comes from another datacenter, an ack without a copy, a datacenter without a quorum, an ack before a sync, a forward to
 /// a fallback, stale reads by a hint, a pending owner and a lower N, a refusal, a hint that comes after a repair, a put of another
 /// key beside a get, and a sibling whose client has hardly any room.
-const RARE: [&str; 12] = [
+const RARE: [&str; 15] = [
+    "ringside = 2
+    cluster = { preset = 'cassandra', nodes = 3, hint_window = '5s' }
+    step = [{ crash = 'C' }, { at = '40s', put = { key = 'cart', value = 'tea', via = 'A' } }, { repair = 'A' }]",
+    "ringside = 2
+    network.between.delay = '0ms'
+    step = [{ partition = [['C']] }, { put = { key = 'cart', value = 'tea', via = 'C' } }, { heal = true }, { get = { key = 'cart', via = 'A' } }]
+    [cluster]
+    datacenters = { east = ['A', 'B'], west = ['C'] }
+    n = { east = 2, west = 1 }
+    quorum = 'strict'
+    r = 'local-quorum'
+    w = 'local-quorum'
+    hinted_handoff = false",
+    "ringside = 2
+    data = { cart = 'milk' }
+    cluster = { preset = 'cassandra', n = 1, w = 'any', hint_window = '5s' }
+    ring = { tokens = { A = 10, B = 30, C = 50 }, keys = { cart = 40 } }
+    step = [{ crash = 'C' }, { at = '40s', put = { key = 'cart', value = 'tea', via = 'A' } }, { restart = 'C' },
+            { get = { key = 'cart', via = 'C' } }, { get = { key = 'cart', via = 'A' } }]",
     "ringside = 1
     cluster = { preset = 'cassandra', datacenters = { east = ['A', 'B', 'C'], west = ['D', 'E', 'F'] }, n = 3 }
     step = [{ partition = [['east'], ['west']] }, { put = { key = 'cart', value = 'tea', w = 'each-quorum', via = 'A' } }]",
@@ -407,7 +427,10 @@ fn examine(seeds: Range<u64>) -> Findings {
     let incidents =
         seeds.clone().step_by(8).map(|seed| (format!("incident {seed}"), story::Story::of_incident(seed)));
     let repairs = seeds.step_by(2).map(|seed| (format!("repairs {seed}"), story::Story::of_repairs(seed)));
-    let all: Vec<(String, story::Story)> = stories.chain(repairs).chain(incidents).collect();
+    examine_all(&stories.chain(repairs).chain(incidents).collect::<Vec<_>>())
+}
+
+fn examine_all(all: &[(String, story::Story)]) -> Findings {
     let examine_some = |some: &[(String, story::Story)]| {
         let mut findings = Findings::default();
         some.iter().for_each(|(name, story)| findings.examine(name, &story.file, story.versus));
@@ -441,6 +464,19 @@ fn a_few_generated_stories_are_drawn_truthfully_and_legibly() {
     assert_eq!(findings.untrue, [""; 0]);
     assert!(findings.figures > 0 && !findings.checked.is_empty());
     known::assert_none_new("stories", &findings.illegible);
+}
+
+/// These stories have no list of their faults, so their layout is held to the bound for other seeds.
+#[test]
+#[ignore = "slow: cargo xtask test --only native"]
+fn stories_under_cassandras_rules_are_drawn_truthfully_and_legibly() {
+    let seeds = chosen_seeds().unwrap_or(0..80);
+    let stories: Vec<_> =
+        seeds.map(|seed| (format!("recovery {seed}"), story::Story::of_recovery(seed))).collect();
+    let Findings { untrue, illegible, figures, .. } = examine_all(&stories);
+    assert!(untrue.is_empty(), "{}", untrue.join("\n"));
+    let reports: Vec<String> = illegible.iter().map(Illegible::report).collect();
+    assert!(illegible.len() * 100 <= figures, "{}", reports.join("\n"));
 }
 
 #[test]

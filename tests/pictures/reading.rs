@@ -74,7 +74,7 @@ impl<'a> Reading<'a> {
             let (dot, position) = write.dot.expect("it is a write");
             return self.clock(dot.actor.node, position);
         }
-        let sent = self.run.trace().requests().iter().filter(|op| op.kind.is_write() && op.via == write.via);
+        let sent = self.run.trace().ops().iter().filter(|op| op.kind.is_write() && op.via == write.via);
         sent.take_while(|op| op.start_at <= write.start_at)
             .fold(i64::MIN, |latest, op| self.clock(op.via, op.start_at).max(latest + 1))
     }
@@ -89,7 +89,18 @@ impl<'a> Reading<'a> {
     }
 
     pub(crate) fn outranks(&self, one: &Op, other: &Op) -> bool {
-        self.last_write_wins() && (self.timestamp(one), one.dot) > (self.timestamp(other), other.dot)
+        let rank = |write: &Op| {
+            let content = match &write.kind {
+                OpKind::Put(value) => (false, value.to_string()),
+                _ => (true, String::new()),
+            };
+            (
+                self.timestamp(write),
+                (self.run.setup().config.rules == RuleSet::Cassandra).then_some(content),
+                write.dot,
+            )
+        };
+        self.last_write_wins() && rank(one) > rank(other)
     }
 
     pub(crate) fn supersedes(&self, later: &Op, earlier: &Op) -> bool {

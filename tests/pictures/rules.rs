@@ -163,6 +163,9 @@ const CAUSES: &[Rule] = &[
     ("Stale read: only a hint acked the write.", |s, _| {
         stale(s, |write, _| s.reading.fallbacks(write) == replies(write))
     }),
+    ("Stale read: no node stored the write.", |s, _| {
+        stale(s, |write, _| replies(write).is_empty() && write.hinted.is_empty() && write.sent.is_empty())
+    }),
     ("Stale read: {} acked before it had its range.", |s, said| {
         let node = s.node(said[0])?;
         stale(s, |write, _| replies(write).contains(&node) && !s.reading.preference(write).contains(&node))

@@ -19,7 +19,12 @@ pub(super) const RULES: &[Rule] = &[
     ("{} cannot reach the others.", |s, said| {
         Some(said[0].ends_with(" nodes") || is_a_side(s, &members(s, said[0])?))
     }),
-    ("{} is down.", |s, said| are_down(s, said[0])),
+    ("{} is down.", |s, said| match s.reading.run.trace().act_at(s.reading.now.position) {
+        Some(ringside_sim::Act::Repair(node)) if said[0] == "It" => {
+            Some(!s.reading.now.nodes[node.index()].runs())
+        }
+        _ => are_down(s, said[0]),
+    }),
     ("{} are down.", |s, said| are_down(s, said[0])),
 ];
 

@@ -44,10 +44,34 @@ pub(super) const RULES: &[Rule] = &[
         let before = Reading::at(s.reading.run, crash - 1);
         Some(before.now.nodes[node.index()].store == s.reading.now.nodes[node.index()].store)
     }),
-    ("The repair of {} does not run.", |s, said| {
-        let event = s.reading.run.trace().event(s.reading.now.position)?;
-        Some(*action(s)? == Act::Repair(s.node(said[0])?) && event.sent.is_empty())
+    ("The repair of {} does not run.", |s, said| is_idle_repair(s, said[0])),
+    ("The repair of {} fails, and changes nothing.", |s, said| is_idle_repair(s, said[0])),
+    ("At {}: repair did not run.", |s, said| {
+        let repair = Act::Repair(s.node(said[0])?);
+        Some(
+            s.reading
+                .run
+                .trace()
+                .acts()
+                .any(|(_, event)| event.act() == Some(&repair) && event.sent.is_empty()),
+        )
     }),
+    ("It needs every replica of its ranges, also {}.", |s, said| are_out_of_reach(s, said[0])),
+    ("No hint is stored for {}: the hint window has passed.", |s, said| are_past_window(s, said[0])),
+    ("At {}: no hint for {}.", |s, said| are_past_window(s, said[1])),
+    ("{}: no hint for {}: past the hint window.", |s, said| are_past_window(s, said[1])),
+    ("Repair failed.", |s, _| {
+        Some(
+            s.reading
+                .events()
+                .filter(|(_, it)| matches!(it.act(), Some(Act::Repair(_))))
+                .last()?
+                .1
+                .sent
+                .is_empty(),
+        )
+    }),
+    ("But no node has acked it.", |s, _| Some(replies(s.op?).is_empty())),
     ("It shares no range with another node.", |s, _| {
         let Act::Repair(node) = action(s)? else { return None };
         let Reading { run, now, .. } = s.reading;
@@ -55,6 +79,45 @@ pub(super) const RULES: &[Rule] = &[
         Some(!others.any(|other| run.trace().ops().iter().any(|op| share(now, [*node, other], &op.key))))
     }),
 ];
+
+/// Whether the latest event is a repair of this node that sends nothing.
+fn is_idle_repair(s: &Subject<'_>, name: &str) -> Option<bool> {
+    let event = s.reading.run.trace().event(s.reading.now.position)?;
+    Some(*action(s)? == Act::Repair(s.node(name)?) && event.sent.is_empty())
+}
+
+/// Whether peers such as `B and C (down) and D (cut off)` are in these states, as seen from the node of the latest repair.
+fn are_out_of_reach(s: &Subject<'_>, peers: &str) -> Option<bool> {
+    let now = &s.reading.now;
+    let repairs = s.reading.events().filter_map(|(_, event)| event.act());
+    let from =
+        repairs.filter_map(|act| if let Act::Repair(node) = act { Some(*node) } else { None }).last()?;
+    peers.split_terminator(')').try_fold(true, |all, group| {
+        let (names, cause) = group.trim_start_matches(" and ").trim_start_matches(", ").split_once(" (")?;
+        let is_true = |peer: NodeId| match cause {
+            "down" => now.nodes[peer.index()].mind.is_none(),
+            "paused" => now.nodes[peer.index()].state == NodeState::Paused,
+            _ => cause == "cut off" && now.side(from) != now.side(peer),
+        };
+        Some(all && s.all(names, is_true)?)
+    })
+}
+
+/// Whether some write has left no hint for these nodes, which its coordinator had suspected or held hints for before the hint window.
+fn are_past_window(s: &Subject<'_>, owners: &str) -> Option<bool> {
+    let Reading { run, now, .. } = s.reading;
+    s.all(owners, |owner| {
+        let writes = run.trace().requests().iter().filter(|op| op.kind.is_write());
+        let mut unhinted = writes.filter(|op| op.hinted.iter().all(|(hint, _)| hint.owner != owner));
+        unhinted.any(|op| {
+            let earlier = run.snapshot(run.position_at(op.start - now.config.hint_window));
+            op.coordinator.map(|(node, _)| &earlier.nodes[node.index()]).is_some_and(|coordinator| {
+                coordinator.hints.of(owner).next().is_some()
+                    || coordinator.mind.as_ref().is_some_and(|mind| !mind.detector.up(owner))
+            })
+        })
+    })
+}
 
 fn has_siblings(s: &Subject<'_>, count: usize) -> Option<bool> {
     Some(s.op?.end_by(s.reading.now.position)?.returned.as_ref()?.values().count() == count)

@@ -64,6 +64,13 @@ const REPAIRS: [&[&str]; 10] = [
     &["put all", "crash X", "delete Y one", "wait", "restart X", "leave X", "get"],
     &["partition X", "put X one", "put Y one", "heal", "repair Y", "get"],
 ];
+/// Stories in which a write gets no hint, or a repair fails or needs its second pass.
+const RECOVERIES: [&[&str]; 4] = [
+    &["put all", "crash X", "lull", "put Y one", "restart X", "get X one", "repair X"],
+    &["partition X", "lull", "put X one", "heal", "repair Y", "get Y one"],
+    &["put all", "crash X", "put Y one", "repair Y", "restart X", "repair Y"],
+    &["partition X", "lull", "put X one", "heal", "lose merkle", "repair Y", "get"],
+];
 /// Stories that are too long for a small diagram.
 const INCIDENTS: [&[&str]; 4] = [
     &[
@@ -150,6 +157,27 @@ impl Story {
             .replace("[cluster]\n", "[cluster]\ngossip = \"off\"\nanti_entropy = \"off\"\n");
         if dice.below(2) == 0 {
             story.file = story.file.replace("[cluster]\n", "[cluster]\nread_fanout = \"needed\"\n");
+        }
+        story
+    }
+
+    /// A story under Cassandra's rules, mostly about outages beyond the hint window, and repairs.
+    pub(crate) fn of_recovery(seed: u64) -> Self {
+        let mut story = Self::with_plot(seed, |author| {
+            if author.dice.below(3) == 0 { author.dice.pick(&REPAIRS) } else { author.dice.pick(&RECOVERIES) }
+        });
+        let preset = [
+            "rules = 'cassandra'",
+            "quorum = 'strict'",
+            "hint_holder = 'coordinator'",
+            "hint_window = '1s'",
+            "anti_entropy = 'off'",
+            "versions = 'lww'",
+        ];
+        for line in preset {
+            if !story.file.contains(&format!("\n{}", line.split('\'').next().unwrap_or(line))) {
+                story.file = story.file.replace("[cluster]\n", &format!("[cluster]\n{line}\n"));
+            }
         }
         story
     }

@@ -98,6 +98,9 @@ pub(crate) const RULES: &[Rule] = &[
     ("The {} timed out: {}.", |s, said| Some(outcome(s.op?)? == OpOutcome::Unknown && fails(s, said[1])?)),
     ("The client got no answer.", |s, _| fails(s, "the client got no answer")),
     ("Read repair reached {}.", |s, said| fails(s, &format!("read repair reached {}", said[0]))),
+    ("0 of {} required replicas are available.", |s, said| {
+        fails(s, &format!("0 of {} required replicas are available", said[0]))
+    }),
     ("Only {} required replicas {}.", |s, said| {
         fails(s, &format!("{} required replicas {}", said[0], said[1]))
     }),

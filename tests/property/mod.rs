@@ -2,9 +2,10 @@
 
 mod any_node;
 mod quiet_end;
+mod repairs;
 mod routines;
 
-use ringside_core::{Key, Kind, NodeId, Note, Quorum, Versions};
+use ringside_core::{Key, Kind, NodeId, Note, Quorum, RuleSet, Time, Versions};
 use ringside_sim::explore::{draw, examine};
 use ringside_sim::rng::{Purpose, Rng};
 use ringside_sim::trace::Loss;
@@ -163,6 +164,15 @@ fn a_strict_write_leaves_a_hint_for_every_replica_that_did_not_acknowledge_it() 
             let Note::Finished { request, silent } = note else { continue };
             let Some(op) = trace.op(*request).filter(|op| op.kind.is_write()) else { continue };
             for owner in silent {
+                if op.unhinted_by(u64::MAX).contains(owner) {
+                    let is_late = trace.time_of(op.unhinted[0].1) > Time::ZERO + config.hint_window;
+                    assert!(
+                        recording.setup().config.rules == RuleSet::Cassandra && is_late,
+                        "seed {seed}: {}",
+                        op.id
+                    );
+                    continue;
+                }
                 // The hint of a later write may have come first, and covers this one.
                 let mut since = trace.hints().iter().filter(|hint| hint.position >= op.start_at);
                 assert!(

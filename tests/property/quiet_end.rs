@@ -34,8 +34,9 @@ fn story(seed: u64) -> String {
     let changes = changes.join(", ");
     let detector = dice.pick(&["phi 8", "phi 8", "off"]);
     let ring = dice.pick(&["vnodes = 8", "vnodes = 1", "n = 5, w = 4"]);
+    let rules = dice.pick(&["dynamo", "dynamo", "cassandra"]);
     format!(
-        "ringside = 2\nseed = {seed}\nfiller = 20\nnetwork.delay = '10ms'\ncluster = {{ failure_detector = '{detector}', {ring} }}
+        "ringside = 2\nseed = {seed}\nfiller = 20\nnetwork.delay = '10ms'\ncluster = {{ failure_detector = '{detector}', {ring}, rules = '{rules}' }}
         step = [{restart} {fault} {changes}, {{ note = true }}]"
     )
 }

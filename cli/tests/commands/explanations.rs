@@ -73,6 +73,31 @@ fn a_repair_names_the_peer_that_it_missed() {
 }
 
 #[test]
+fn a_repair_under_cassandras_rules_fails_without_a_peer() {
+    let file = input("repair-with-a-peer-down.toml").replace("\"dynamo\"", "\"cassandra\"");
+    for (fault, cause) in
+        [("crash = 'C'", "down"), ("partition = [['C']]", "cut off"), ("pause = 'C'", "paused")]
+    {
+        let file = file.replace("crash = \"C\"", fault);
+        assert_has(&warnings(&file), &format!("failed, and changed nothing: it needs C ({cause})."));
+        assert_has(&figure(&file, "ring"), ">Repair failed<");
+        assert_has(&figure(&file, "spacetime --at end"), ">repair did not run<");
+    }
+    let lossy = file.replace("crash = \"C\"", "drop = { kind = 'merkle', to = 'C' }");
+    assert_has(&warnings(&lossy), "failed: it missed C (a message was lost)");
+    assert_has(&figure(&lossy, "merkle"), ">The repair failed for C (a message was lost)<");
+}
+
+#[test]
+fn a_figure_shows_a_write_that_gets_no_hint() {
+    let file = "ringside = 2\ncluster = { preset = 'cassandra', nodes = 3, hint_window = '1m' }
+        step = [{ crash = 'C' }, { at = '2m', put = { key = 'k', value = 'v', via = 'A' } }]";
+    assert_has(&figure(file, "ring"), ">no hint for C");
+    assert_has(&figure(file, "spacetime"), ">no hint for C<");
+    assert!(!figure(&file.replace("'1m'", "'1h'"), "ring").contains("no hint"));
+}
+
+#[test]
 fn a_repair_of_a_node_that_is_down_does_not_run() {
     let file = "ringside = 2\nstep = [{ crash = 'C' }, { at = '1s', repair = 'C' }]";
     assert_has(&warnings(file), "The repair of C at 1 s did not run: C was down.");
@@ -105,15 +130,6 @@ fn only_a_member_is_said_to_be_down() {
         report("ringside = 2\nstep = [{ crash = 'C' }, { leave = 'C' }, { remove = 'C' }, { leave = 'C' }]");
     assert_has(&removed["refused"][0].to_string(), "It is down");
     assert_has(&removed["refused"][1].to_string(), "It is not a member.");
-}
-
-#[test]
-fn cassandra_hands_the_hints_of_a_leaver_on() {
-    warns_unless(
-        "cassandra-leaver-hands-on-hints.toml",
-        "decommission hands hints",
-        ["crash = \"cart#5\"", "note = true"],
-    );
 }
 
 #[test]

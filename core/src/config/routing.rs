@@ -1,6 +1,6 @@
 //! Which nodes take part in a request: its coordinator, the replicas that a get asks, and the holders of hints.
 
-use super::Config;
+use super::{Config, Versions};
 
 /// Which replicas a get asks.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -60,6 +60,11 @@ impl Config {
     #[must_use]
     pub fn any_node_coordinates(&self) -> bool {
         self.coordinator == Coordination::Any
+    }
+
+    /// Whether a write is made from its timestamp alone, and so needs no copy of its key.
+    pub(crate) fn writes_need_no_copy(&self) -> bool {
+        self.any_node_coordinates() && self.versions == Versions::LastWriteWins
     }
 
     /// Whether a coordinator keeps hints itself ([`HintHolder::Coordinator`]).

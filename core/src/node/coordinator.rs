@@ -125,7 +125,7 @@ impl Coordinator {
             preference: slots.owners().collect(),
             need: need.total(),
         });
-        if let Some(refusal) = need.refusal(turn.ring, &slots) {
+        if let Some(refusal) = need.refusal(turn.ring, &slots).filter(|_| !slots.succeeds_without_hint()) {
             return refuse(&mut turn, id, refusal);
         }
         let opening = Opening { request: id, key, slots, need };
@@ -205,7 +205,7 @@ impl Coordinator {
             && pending.keeps_hints
         {
             for owner in pending.slots.unacknowledged() {
-                disk.hints.keep(turn, Some(request), owner, &pending.key, versions);
+                puts::hint(turn, disk, &pending.slots, owner, (request, &pending.key, versions));
             }
         }
         self.time_unanswered_reads(turn, request);

@@ -68,6 +68,11 @@ impl FailureDetector {
         self.table.get(member).is_none_or(|liveness| liveness.up)
     }
 
+    /// When this member came under suspicion; `None` while it is believed up.
+    pub(super) fn suspected_since(&self, member: NodeId) -> Option<Time> {
+        self.table.get(member).filter(|liveness| !liveness.up).map(|liveness| liveness.heard + liveness.limit)
+    }
+
     /// The members that are not believed up, as of the beginning of the turn, ordered by id.
     pub(super) fn silent(&self) -> impl Iterator<Item = NodeId> {
         self.table.down()

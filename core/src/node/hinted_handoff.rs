@@ -6,7 +6,7 @@
 //! [`LONGEST_WAIT`](super::batch::LONGEST_WAIT) timeouts. [`Hints`](super::hints::Hints) are on disk and survive a crash; the
 //! record of batches in flight does not.
 //!
-//! A hint expires [`crate::Config::hint_window`] after it was stored or last changed, by the holder's monotonic clock. That
+//! A hint's [lifetime](Config::hint_lifetime) begins when it was stored or last changed, by the holder's monotonic clock. That
 //! clock keeps running while the holder is down, so hints can expire at startup.
 //!
 //! If the owner has left the ring, the holder replaces the hint with hints for the key's current owners. If it is one of them,
@@ -22,9 +22,10 @@ use super::disk::Disk;
 use super::message::{Kind, Message};
 use super::note::{Ignored, Note};
 use super::{Turn, Wake};
+use crate::config::Config;
 use crate::id::{Actor, Key, NodeId};
 use crate::mutant::Mutant;
-use crate::time::{Span, Time};
+use crate::time::Time;
 use crate::version::Siblings;
 use alloc::vec::Vec;
 
@@ -39,12 +40,12 @@ impl HintedHandoff {
         Self::default()
     }
 
-    pub(super) fn next_wake(&self, disk: &Disk, window: Span) -> Option<(Time, Wake)> {
+    pub(super) fn next_wake(&self, disk: &Disk, config: &Config) -> Option<(Time, Wake)> {
         if disk.hints.is_empty() {
             return None;
         }
         let due = |owner: NodeId| self.in_flight.due(owner).map(|at| (at, Wake::Handoff(owner)));
-        let expiry = disk.hints.next_expiry(window).map(|at| (at, Wake::HintExpiry));
+        let expiry = disk.hints.next_expiry(config).map(|at| (at, Wake::HintExpiry));
         disk.hints.owners().filter_map(due).chain(expiry).min()
     }
 
@@ -54,7 +55,7 @@ impl HintedHandoff {
         if disk.hints.is_empty() {
             return self.in_flight.retain(|_| false);
         }
-        for (owner, key) in disk.hints.expire(turn.now.mono, turn.config.hint_window) {
+        for (owner, key) in disk.hints.expire(turn.now.mono, turn.config) {
             // The same hint may be stored again; an earlier acknowledgement must not delete it.
             self.in_flight.forget(owner, &key);
             turn.out.note(Note::HintExpired { owner, key });
@@ -95,7 +96,7 @@ impl HintedHandoff {
         };
         for (key, versions) in sent.into_iter().filter(|(key, _)| !refused.contains(key)) {
             if disk.hints.get(from, &key).is_some_and(|hint| hint.versions == versions) {
-                disk.hints.remove(from, &key);
+                disk.hints.delivered(from, &key, turn.now.mono);
                 turn.out.note(Note::HintDelivered { owner: from, key });
             }
         }

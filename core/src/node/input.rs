@@ -5,7 +5,7 @@ use super::membership::Want;
 use super::message::{Envelope, Kind};
 use super::note::{Ignored, Note};
 use super::outbox::{Outbox, Request};
-use crate::config::{Config, Quorum, Versions};
+use crate::config::{Config, Quorum};
 use crate::id::{NodeId, RequestId};
 use crate::ring::Ring;
 use crate::time::{Now, Span, Time};
@@ -83,6 +83,9 @@ pub enum Wake {
     /// A get that this node coordinates has been slower than 99 % of recent reads, and makes a
     /// [speculative retry](super::speculation).
     SlowRead(RequestId),
+    /// The second pass of a repair under [`RuleSet::Cassandra`](crate::RuleSet::Cassandra). No node sets this timer: the host
+    /// sees when the first pass has ended.
+    SecondPass,
 }
 
 /// The context that mechanisms borrow while the node handles one input.
@@ -110,11 +113,6 @@ impl Turn<'_> {
     /// Whether `node` is in another datacenter.
     pub(crate) fn is_distant(&self, node: NodeId) -> bool {
         self.ring.centre(node) != self.ring.centre(self.me)
-    }
-
-    /// Whether a write is made from its timestamp alone, and so needs no copy of its key.
-    pub(crate) fn writes_need_no_copy(&self) -> bool {
-        self.config.any_node_coordinates() && self.config.versions == Versions::LastWriteWins
     }
 
     /// Whether hints go to fallbacks, where there are any.

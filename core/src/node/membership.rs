@@ -302,6 +302,13 @@ impl Membership {
         Some(core::mem::replace(&mut self.plan, Arc::clone(plan)))
     }
 
+    /// Gives the plan this replication factor, [if it can take it](Plan::with_replicas). Returns the plan that it replaces.
+    pub(super) fn set_replicas(&mut self, members: &mut Members, n: u32) -> Option<Arc<Plan>> {
+        let plan = Arc::new(self.plan.with_replicas(n)?);
+        members.plan = Some(Arc::clone(&plan));
+        Some(core::mem::replace(&mut self.plan, plan))
+    }
+
     /// Recomputes, if necessary, whether any node has a membership request.
     pub(super) fn refresh_wished(&mut self, members: &Members) {
         self.wished.get_or_insert_with(|| members.has_wishes());

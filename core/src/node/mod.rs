@@ -217,7 +217,7 @@ impl Node {
     /// change this.
     #[must_use]
     pub fn next_wake(&self) -> Option<(Time, Wake)> {
-        let handoff = self.handoff.next_wake(&self.disk, self.config.hint_window);
+        let handoff = self.handoff.next_wake(&self.disk, &self.config);
         // Without gossip no range moves: see `settle_members`.
         let transfers = self.transfers.next_wake().filter(|_| self.config.gossip.is_some());
         let mut next = self.coordinator.next_wake();
@@ -264,6 +264,7 @@ impl Node {
         let before = core::mem::replace(&mut self.config, config);
         self.disk.quorums = Some(Quorums::of(&before).until(wanted, self.wanted));
         self.apply_quorums();
+        self.follow_configured_n(now, out);
         if self.config.gossip != before.gossip {
             self.gossip.configure(now.mono, &self.config, &mut self.random);
         }

@@ -154,7 +154,7 @@ pub enum Note {
         /// The key.
         key: Key,
     },
-    /// A hint was not delivered within the hint window, and was deleted.
+    /// A hint was not delivered within its [lifetime](crate::Config::hint_lifetime), and was deleted.
     HintExpired {
         /// Its owner.
         owner: NodeId,
@@ -406,5 +406,14 @@ pub enum Note {
         request: Option<RequestId>,
         /// Why.
         why: Ignored,
+    },
+    /// The coordinator writes no hint for a replica that misses a write, since its outage is longer than the hint window.
+    HintWithheld {
+        /// The put or delete.
+        request: RequestId,
+        /// The replica.
+        owner: NodeId,
+        /// The key.
+        key: Key,
     },
 }

@@ -4,6 +4,9 @@
 //! that they receive through gossip. Plans are immutable values. Invariant: ownership is a pure function of the initial members
 //! and the log, so equal plans give equal owners, both before and after the pending change.
 //!
+//! Where [N changes at once](crate::Config::changes_n_at_once), each node sets the N of a plan without a pending change itself,
+//! and the plan keeps its rank.
+//!
 //! A plan caches its rings and moving ranges, which every node would compute identically.
 
 mod moves;
@@ -286,6 +289,11 @@ impl Plan {
         let mut plan = self.successor(by);
         plan.n = n;
         plan
+    }
+
+    /// The same plan with another replication factor; `None` if it has this one, or if a pending change depends on the old one.
+    pub(super) fn with_replicas(&self, n: u32) -> Option<Self> {
+        (self.n != n && self.pending.is_none()).then(|| Self { n, ..self.clone() })
     }
 
     fn successor(&self, by: Actor) -> Self {

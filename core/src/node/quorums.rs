@@ -3,7 +3,21 @@
 //!
 //! The node keeps the configured values in memory, and the interim values on disk.
 
-use crate::config::Config;
+use crate::config::{Config, RuleSet};
+
+impl Config {
+    /// Whether each node applies a new N as soon as it is configured, so that new replicas are empty until a repair. Only a
+    /// pending membership change delays a higher N, since its ranges were chosen for the old one.
+    ///
+    /// Otherwise a higher N is a membership change of its own, which first streams the keys to the new replicas.
+    #[must_use]
+    pub const fn changes_n_at_once(&self) -> bool {
+        match self.rules {
+            RuleSet::Dynamo => false,
+            RuleSet::Cassandra => true,
+        }
+    }
+}
 
 /// A replication factor, with its read and write quorums.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

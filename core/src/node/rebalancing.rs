@@ -68,6 +68,16 @@ impl Node {
         parts!(self, Now::at(at), &mut out => turn, roles);
         self.transfers.scan_store(turn, &self.disk, roles);
         self.transfers.begin(turn, roles);
+        self.follow_configured_n(Now::at(at), &mut out);
+    }
+
+    /// Gives the plan the configured N, where that [changes at once](Config::changes_n_at_once).
+    pub(super) fn follow_configured_n(&mut self, now: Now, out: &mut Outbox) {
+        if self.config.changes_n_at_once()
+            && let Some(before) = self.membership.set_replicas(&mut self.disk.members, self.wanted.n)
+        {
+            self.apply_plan(now, &before, out);
+        }
     }
 
     /// Sets the effective N, R and W. An N above the plan's waits until the plan has it. Without gossip the plan cannot change,
@@ -180,6 +190,7 @@ impl Node {
         if self.transfers.is_complete(turn, roles) {
             self.complete(out);
         }
+        self.follow_configured_n(now, out);
     }
 
     fn adopt(&mut self, now: Now, plan: Plan, out: &mut Outbox) {

@@ -38,7 +38,7 @@ impl Node {
         let mut turn = Turn { me, now, config, ring, detector, out };
         // A node that is not on the ring still belongs to a datacenter.
         let home = disk.members.get(me).and_then(|own| ring.centre_of_zone(own.zone));
-        let mut slots = Slots::new(&turn, &request.key, &request.ask, home);
+        let mut slots = Slots::new(&turn, &disk.hints, &request.key, &request.ask, home);
         if request.ask.is_write() && turn.config.gossip.is_some() {
             let moving = membership.plan().moving(&request.key);
             slots.add_extra(&turn, moving.iter().map(|moved| moved.to));
@@ -60,8 +60,11 @@ impl Node {
                 slots = with_avoided;
             }
         }
-        let needs_no_slot =
-            if request.ask.is_write() { turn.writes_need_no_copy() } else { config.any_node_coordinates() };
+        let needs_no_slot = if request.ask.is_write() {
+            turn.config.writes_need_no_copy()
+        } else {
+            config.any_node_coordinates()
+        };
         let was_chosen = matches!(arrival, Arrival::ForwardedBy(_) | Arrival::Unanswered);
         if config.any_node_coordinates() && !needs_no_slot && was_chosen {
             // This node was chosen since no replica replied, whatever it believes of them.

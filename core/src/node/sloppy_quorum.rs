@@ -10,6 +10,7 @@
 //!   such a hint takes no spare node that the level may still need as a fallback in that node's own datacenter.
 //! - Under [`HintHolder::Coordinator`](crate::HintHolder::Coordinator), a strict quorum asks no fallback. At [`Level::Any`], the
 //!   coordinator itself stands in for an owner, in whichever datacenter.
+//! - An owner whose outage is [longer than the hint window](crate::Config::withholds_late_hints) gets neither a fallback nor a hint.
 //! - An owner that is avoided but believed up is asked only if the request would otherwise be refused, or is a strict write
 //!   whose coordinator holds the hints.
 //!
@@ -21,6 +22,7 @@ mod reassigning;
 pub(super) use reassigning::Refill;
 
 use super::Turn;
+use super::hints::Hints;
 use super::note::Note;
 use super::outbox::Ask;
 use crate::config::level::Quota;
@@ -39,8 +41,10 @@ pub struct Slots {
     own_hint_counts: bool,
     /// Fallbacks outside their owner's datacenter. They store hints, but do not count.
     far: Vec<NodeId>,
-    /// Owners for which the coordinator has stored a hint itself.
+    /// Owners for which no node could be asked, and whose hints were thus up to the coordinator.
     hinted_here: Vec<NodeId>,
+    /// Owners that get no hint, since their outage was longer than the hint window as the write began.
+    past_window: Vec<NodeId>,
     /// Pending owners of the key, and whether each has responded. They get the write, but have no slot.
     extra: Vec<(NodeId, bool)>,
     /// Whether their acknowledgements count anyway ([`PendingAcks::Count`]).
@@ -86,8 +90,8 @@ pub(super) enum Credit {
 
 impl Slots {
     /// The slots of a request for `key`, according to the failure detector's current state. Its coordinator is in the datacenter
-    /// `home`.
-    pub(super) fn new(turn: &Turn<'_>, key: &Key, ask: &Ask, home: Option<u32>) -> Self {
+    /// `home`, and holds `hints`.
+    pub(super) fn new(turn: &Turn<'_>, hints: &Hints, key: &Key, ask: &Ask, home: Option<u32>) -> Self {
         let level = ask.level_in(turn.config);
         let hinted = ask.is_write() && turn.config.hinted_handoff;
         let any = hinted && level == Level::Any;
@@ -100,12 +104,16 @@ impl Slots {
         let broken = turn.config.health.is(Mutant::CountsPendingOwners);
         let extra_counts = broken || turn.config.pending_acks == PendingAcks::Count;
         let own_hint_counts = any && turn.config.coordinator_holds_hints();
+        let withholds = hinted && turn.config.withholds_late_hints(level);
+        let owners = slots.iter().map(|slot| slot.owner);
+        let past_window = owners.filter(|owner| withholds && hints.is_past_window(turn, *owner)).collect();
         let mut slots = Self {
             slots,
             sloppy,
             own_hint_counts,
             far: Vec::new(),
             hinted_here: Vec::new(),
+            past_window,
             extra: Vec::new(),
             extra_counts,
         };
@@ -122,11 +130,26 @@ impl Slots {
         if own_hint_counts
             && !slots.is_asked(turn.me)
             && let Some(slot) =
-                slots.slots.iter_mut().find(|slot| slot.asked.is_empty() && !turn.up(slot.owner))
+                slots.within_window().find(|slot| slot.asked.is_empty() && !turn.up(slot.owner))
         {
             slot.asked.push(turn.me);
         }
         slots
+    }
+
+    /// The slots whose owners can get a hint.
+    fn within_window(&mut self) -> impl Iterator<Item = &mut Slot> {
+        self.slots.iter_mut().filter(|slot| !self.past_window.contains(&slot.owner))
+    }
+
+    /// Whether this owner gets no hint, since its outage is longer than the hint window.
+    pub(super) fn is_past_window(&self, owner: NodeId) -> bool {
+        self.past_window.contains(&owner)
+    }
+
+    /// Whether the write is acknowledged at its timeout in any case: a hint would count, but no owner can get one.
+    pub(super) fn succeeds_without_hint(&self) -> bool {
+        self.own_hint_counts && !self.is_empty() && self.owners().all(|owner| self.is_past_window(owner))
     }
 
     /// The same slots with the avoided owners asked, too, wherever no other node's response would count.
@@ -151,7 +174,9 @@ impl Slots {
         which: impl Fn(&Slot) -> bool,
     ) -> Vec<(NodeId, NodeId)> {
         let mut filled = Vec::new();
-        let mut empty: Vec<usize> = (0..self.slots.len()).filter(|at| which(&self.slots[*at])).collect();
+        let is_selected = |slot: &Slot| which(slot) && !self.is_past_window(slot.owner);
+        let mut empty: Vec<usize> =
+            (0..self.slots.len()).filter(|at| is_selected(&self.slots[*at])).collect();
         for anywhere in [false, true] {
             empty.retain(|at| {
                 let owner = self.slots[*at].owner;
@@ -178,7 +203,7 @@ impl Slots {
     /// Adds the key's pending owners. They also get the write, if they are believed up and have no slot.
     pub(super) fn add_extra(&mut self, turn: &Turn<'_>, receivers: impl Iterator<Item = NodeId>) {
         for node in
-            receivers.filter(|node| (*node != turn.me || turn.writes_need_no_copy()) && turn.up(*node))
+            receivers.filter(|node| (*node != turn.me || turn.config.writes_need_no_copy()) && turn.up(*node))
         {
             if !self.owns(node) && !self.is_asked(node) {
                 self.extra.push((node, false));
@@ -193,11 +218,11 @@ impl Slots {
         if !would_count || self.is_asked(turn.me) {
             return None;
         }
-        let is_near = |slot: &&mut Slot| {
-            self.own_hint_counts || turn.ring.centre(slot.owner) == turn.ring.centre(turn.me)
-        };
+        let anywhere = self.own_hint_counts;
+        let is_near =
+            |slot: &&mut Slot| anywhere || turn.ring.centre(slot.owner) == turn.ring.centre(turn.me);
         // A slot counts once, so one that has no fallback yet comes first.
-        let slot = self.slots.iter_mut().filter(is_near).min_by_key(|slot| slot.asked != [slot.owner])?;
+        let slot = self.within_window().filter(is_near).min_by_key(|slot| slot.asked != [slot.owner])?;
         slot.asked.push(turn.me);
         Some(slot.owner)
     }
@@ -383,10 +408,10 @@ impl Slots {
     }
 
     /// The owners for which no node could be asked. The coordinator stores their hints as the write begins.
-    pub(super) fn hint_unasked(&mut self) -> &[NodeId] {
+    pub(super) fn hint_unasked(&mut self) -> Vec<NodeId> {
         let unasked = self.slots.iter().filter(|slot| slot.asked.is_empty());
         self.hinted_here = unasked.map(|slot| slot.owner).collect();
-        &self.hinted_here
+        self.hinted_here.clone()
     }
 
     /// The owners for which no node has acknowledged the write. The coordinator stores their hints at the timeout.

@@ -3,9 +3,8 @@
 //! A deleted key uses space until its tombstone is collected, but a node that collects it no longer knows of the delete. There
 //! are three modes. [`crate::Tombstones::Keep`] never collects.
 //!
-//! With [`crate::Tombstones::Grace`], each node collects a tombstone one grace period after receiving it or starting, by its
-//! own monotonic clock. The period restarts when the ring, N or the setting changes. A replica that was down for longer can
-//! resurrect the deleted value.
+//! With [`crate::Tombstones::Grace`], each node collects a tombstone one grace period after its [`GraceStart`]. A replica that
+//! was down for longer can resurrect the deleted value.
 //!
 //! [`crate::Tombstones::AllReplicas`] uses two rounds, led by the key's first owner. In the first, it asks all members and
 //! joining nodes to confirm:
@@ -28,12 +27,12 @@ use super::message::Message;
 use super::note::Note;
 use super::store::Store;
 use super::{Turn, Wake};
-use crate::config::{Config, Tombstones as Mode};
+use crate::config::{Config, RuleSet, Tombstones as Mode, Versions};
 use crate::id::{Actor, Key, NodeId};
 use crate::merkle;
 use crate::mutant::Mutant;
 use crate::ring::Ring;
-use crate::time::Time;
+use crate::time::{Span, Time};
 use crate::version::{Content, Siblings, Version, VersionVector};
 use alloc::boxed::Box;
 use alloc::collections::{BTreeMap, BTreeSet};
@@ -55,6 +54,28 @@ pub struct Collection {
     recently_collected: BTreeMap<Key, (u128, Time)>,
     rounds: BTreeMap<Key, Round>,
     attempts: u32,
+}
+
+/// When the grace period of a tombstone begins.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum GraceStart {
+    /// When a node receives the tombstone or starts, by its monotonic clock. It begins again when the ring, N or the setting changes.
+    Arrival,
+    /// At the timestamp of the delete, by each node's wall clock. Only last-write-wins has timestamps.
+    Delete,
+}
+
+impl GraceStart {
+    /// The policy under these settings.
+    #[must_use]
+    pub const fn of(config: &Config) -> Self {
+        match (config.versions, config.rules) {
+            (Versions::LastWriteWins, RuleSet::Cassandra) => Self::Delete,
+            (Versions::LastWriteWins, RuleSet::Dynamo) | (Versions::Dotted | Versions::Plain, _) => {
+                Self::Arrival
+            }
+        }
+    }
 }
 
 /// A collection that this node leads.
@@ -175,6 +196,8 @@ impl Collection {
         let first = || place.ring.preference(key, place.n).first() == Some(&place.me);
         let at = match config.tombstones {
             Mode::Keep => None,
+            // A node that starts has not read its wall clock yet, so `settle` finds out how much of the period is left.
+            Mode::Grace(_) if GraceStart::of(config) == GraceStart::Delete => Some(now),
             Mode::Grace(_)
                 if self
                     .recently_collected
@@ -196,6 +219,9 @@ impl Collection {
             self.schedule(&key, None);
             match turn.config.tombstones {
                 Mode::Keep => {}
+                Mode::Grace(span) if GraceStart::of(turn.config) == GraceStart::Delete => {
+                    self.collect_if_older(turn, state.store, &key, span);
+                }
                 Mode::Grace(span) => {
                     self.recently_collected.retain(|_, (_, until)| *until > now);
                     if let Some(entry) = self.dead.get(&key).copied() {
@@ -205,6 +231,18 @@ impl Collection {
                 }
                 Mode::AllReplicas => self.lead(turn, state, &key),
             }
+        }
+    }
+
+    /// Collects a tombstone whose timestamp is at least `grace` old, or else sets its timer for that moment.
+    fn collect_if_older(&mut self, turn: &mut Turn<'_>, store: &mut Store, key: &Key, grace: Span) {
+        let tombstones =
+            store.get(key).filter(|kept| is_deleted(kept)).into_iter().flat_map(Siblings::versions);
+        let Some(deleted) = tombstones.map(|version| version.wall.as_signed_micros()).max() else { return };
+        let ends = deleted.saturating_add_unsigned(grace.as_micros());
+        match u64::try_from(ends.saturating_sub(turn.now.wall.as_signed_micros())) {
+            Ok(left @ 1..) => self.schedule(key, Some(turn.now.mono + Span::from_micros(left))),
+            Ok(0) | Err(_) => self.collect(turn, store, key),
         }
     }
 

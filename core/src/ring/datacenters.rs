@@ -2,6 +2,7 @@
 
 use super::preference::{is_set, set};
 use super::{Ring, number};
+use crate::config::RuleSet;
 use crate::id::NodeId;
 use alloc::vec;
 use alloc::vec::Vec;
@@ -34,6 +35,22 @@ struct Rack {
     centre: Option<u32>,
     /// How many of its members have a token.
     holders: u32,
+}
+
+/// Where a datacenter's replicas go once each of its racks has one.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum FurtherReplicas {
+    EvenlyOverRacks,
+    NextNodes,
+}
+
+impl FurtherReplicas {
+    const fn of(rules: RuleSet) -> Self {
+        match rules {
+            RuleSet::Dynamo => Self::EvenlyOverRacks,
+            RuleSet::Cassandra => Self::NextNodes,
+        }
+    }
 }
 
 impl Centre {
@@ -115,31 +132,33 @@ impl Ring {
 
     /// The preference list that begins at token `start`, as indices into `tokens`. Marks its nodes in `met`.
     ///
-    /// Walks the ring in rounds, taking at most one more node per rack in each, until every datacenter has its replicas. This
-    /// spreads replicas evenly over a datacenter's racks, as far as they have nodes.
+    /// Walks the ring in rounds, until every datacenter has its replicas. The first round takes one node per rack. So do the later
+    /// ones, unless [further replicas](FurtherReplicas) go to the next nodes.
     pub(super) fn owners_from(&self, start: usize, met: &mut [u64]) -> SmallVec<u32, 4> {
         let Datacenters { list, racks, owners } = &self.centres;
-        let mut owners_left = *owners;
+        let further = FurtherReplicas::of(self.options().rules());
         let mut room: SmallVec<u32, 4> = list.iter().map(|centre| centre.copies).collect();
         let mut taken: SmallVec<u32, 8> = racks.iter().map(|_| 0).collect();
         let mut found = SmallVec::new();
         let mut round = 0;
-        while owners_left > 0 {
+        while found.len() < *owners as usize {
             round += 1;
-            let mut left = self.in_round(&room, round);
-            owners_left -= left;
+            let heeds_racks = round == 1 || further == FurtherReplicas::EvenlyOverRacks;
+            let mut wanted = self.in_round(&room, round);
+            let mut left: u32 = wanted.iter().sum();
             let mut at = start;
             while left > 0 {
                 let rank = self.ranks[at] as usize;
                 let zone = self.zone_ranks[rank] as usize;
                 if let Some(centre) = racks[zone].centre.map(|centre| centre as usize)
-                    && room[centre] > 0
-                    && taken[zone] < round
+                    && wanted[centre] > 0
+                    && (!heeds_racks || taken[zone] < round)
                     && !is_set(met, rank)
                 {
                     set(met, rank);
                     found.push(number(at));
                     taken[zone] += 1;
+                    wanted[centre] -= 1;
                     room[centre] -= 1;
                     left -= 1;
                 }
@@ -149,10 +168,10 @@ impl Ring {
         found
     }
 
-    /// How many nodes this round takes: one per rack with at least `round` nodes, up to each datacenter's remaining `room`.
-    fn in_round(&self, room: &[u32], round: u32) -> u32 {
+    /// How many nodes this round takes in each datacenter: one per rack with at least `round` nodes, up to its remaining `room`.
+    fn in_round(&self, room: &[u32], round: u32) -> SmallVec<u32, 4> {
         let Datacenters { racks, .. } = &self.centres;
         let open = |at| racks.iter().filter(|rack| rack.centre == Some(at) && rack.holders >= round).count();
-        (0..).zip(room).map(|(at, room)| number(open(at)).min(*room)).sum()
+        (0..).zip(room).map(|(at, room)| number(open(at)).min(*room)).collect()
     }
 }

@@ -1,6 +1,7 @@
 //! The optional geometry of a ring: explicit positions for tokens and keys, token counts per node, and the shape of Merkle trees.
 
 use super::{Centre, Member, Placement, Ring};
+use crate::config::RuleSet;
 use crate::hash;
 use crate::id::Key;
 use crate::merkle::{self, Shape};
@@ -44,6 +45,7 @@ pub struct RingOptions {
     salt: Option<u64>,
     /// Whether the size and the positions count thousandths.
     thousandths: bool,
+    rules: RuleSet,
 }
 
 /// Why a ring option was rejected.
@@ -152,6 +154,19 @@ impl RingOptions {
     #[must_use]
     pub fn in_thousandths(self) -> Self {
         Self { thousandths: true, ..self }
+    }
+
+    /// Sets whose rules place a datacenter's replicas once each of its racks has one. By default they are spread evenly over the
+    /// racks. Under [`RuleSet::Cassandra`] they go to the next nodes, whatever their racks.
+    #[must_use]
+    pub fn with_rules(self, rules: RuleSet) -> Self {
+        Self { rules, ..self }
+    }
+
+    /// Whose rules place replicas in racks: see [`RingOptions::with_rules`].
+    #[must_use]
+    pub const fn rules(&self) -> RuleSet {
+        self.rules
     }
 
     /// Retains only the placed tokens and token counts of nodes whose name satisfies `keeps`.
@@ -297,6 +312,7 @@ impl Optional {
             merkle: None,
             salt: None,
             thousandths: false,
+            rules: RuleSet::Dynamo,
         };
         self.0.as_deref().unwrap_or(&NONE)
     }

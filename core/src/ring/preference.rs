@@ -11,10 +11,10 @@ impl Ring {
     /// token. The first N nodes are the preference list, and the rest are fallbacks in order.
     ///
     /// With zones, the walk first yields one node per zone, then restarts from the same token for the remaining nodes. So
-    /// forevery N the first N nodes span as many zones as possible, and a shorter list is always a prefix of a longer one.
+    /// for every N the first N nodes span as many zones as possible, and a shorter list is always a prefix of a longer one.
     ///
     /// With datacenters, the walk first yields the whole preference list: from each datacenter as many nodes as its replication
-    /// factor, alternating between its racks. The remaining nodes are fallbacks: see [`Ring::replicas`].
+    /// factor, [spread over its racks](super::RingOptions::with_rules). The remaining nodes are fallbacks: see [`Ring::replicas`].
     #[must_use]
     pub fn walk(&self, position: u64) -> Walk<'_> {
         self.walk_from(self.first_at(position))

@@ -3,7 +3,7 @@
 use super::{Centre, Optional, Placement, Ring, RingOptions, StoredRouting, Token};
 use crate::id::{Key, NodeId};
 use crate::merkle::Shape;
-use crate::{Coordination, HintHolder, Layout, ReadFanout};
+use crate::{Coordination, HintHolder, Layout, ReadFanout, RuleSet};
 use alloc::string::String;
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
@@ -43,6 +43,7 @@ enum Choice {
     ReadFanout(ReadFanout),
     Coordinator(Coordination),
     HintHolder(HintHolder),
+    Rules(RuleSet),
 }
 
 fn choices(options: &RingOptions, routing: StoredRouting) -> Vec<Choice> {
@@ -55,6 +56,7 @@ fn choices(options: &RingOptions, routing: StoredRouting) -> Vec<Choice> {
     all.extend(routing.read_fanout.map(Choice::ReadFanout));
     all.extend(routing.coordinator.map(Choice::Coordinator));
     all.extend(routing.hint_holder.map(Choice::HintHolder));
+    all.extend((options.rules() != RuleSet::default()).then_some(Choice::Rules(options.rules())));
     all
 }
 
@@ -79,6 +81,7 @@ fn chosen(choices: Vec<Choice>) -> Result<(RingOptions, StoredRouting), &'static
             Choice::ReadFanout(fanout) => routing.read_fanout = Some(fanout),
             Choice::Coordinator(coordinator) => routing.coordinator = Some(coordinator),
             Choice::HintHolder(holder) => routing.hint_holder = Some(holder),
+            Choice::Rules(rules) => options = options.with_rules(rules),
         }
     }
     Ok((options, routing))

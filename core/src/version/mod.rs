@@ -22,6 +22,7 @@ mod wire;
 
 pub use context::Context;
 pub use dot::Dot;
+pub use last_write_wins::Ties;
 pub use rules::Rules;
 pub use siblings::{Content, Siblings, Version, Write};
 pub use vector::VersionVector;

@@ -4,7 +4,7 @@
 //! mode applies consistently. Rules are stateless: they are the versioning part of a [`Config`].
 
 use super::siblings::Write;
-use super::{Content, Dot, Siblings, VersionVector, last_write_wins, per_key, plain, truncated};
+use super::{Content, Dot, Siblings, Ties, VersionVector, last_write_wins, per_key, plain, truncated};
 use crate::config::{Config, Counters, Versions};
 use crate::id::Actor;
 use crate::mutant::{Health, Mutant};
@@ -16,6 +16,7 @@ pub struct Rules {
     versions: Versions,
     clock_limit: u32,
     counters: Counters,
+    ties: Ties,
     health: Health,
 }
 
@@ -25,6 +26,7 @@ impl Rules {
         versions: Versions::Dotted,
         clock_limit: 0,
         counters: Counters::PerActor,
+        ties: Ties::ByActor,
         health: Health::SOUND,
     };
 
@@ -32,7 +34,7 @@ impl Rules {
     #[must_use]
     pub const fn of(config: &Config) -> Self {
         let Config { versions, clock_limit, counters, health, .. } = *config;
-        Self { versions, clock_limit, counters, health }
+        Self { versions, clock_limit, counters, ties: Ties::of(config), health }
     }
 
     /// Issues the dot for the next write of `actor`, which has issued `minted` dots so far. `held` is the actor's state for the
@@ -57,7 +59,7 @@ impl Rules {
         match self.versions {
             Versions::Dotted => held.put(timeless, seen, content),
             Versions::Plain => plain::put(held, timeless, seen, content),
-            Versions::LastWriteWins => last_write_wins::put(held, write, seen, content),
+            Versions::LastWriteWins => last_write_wins::put(held, write, seen, content, self.ties),
         }
         if self.clock_limit > 0 && held.clock().covers(write.dot) {
             truncated::minted(held, write.dot, write.wall, self.clock_limit);
@@ -79,7 +81,7 @@ impl Rules {
             }
             Versions::Dotted => truncated::merge(held, other, self.clock_limit),
             Versions::Plain => plain::merge(held, other, self.clock_limit),
-            Versions::LastWriteWins => last_write_wins::merge(held, other, self.clock_limit),
+            Versions::LastWriteWins => last_write_wins::merge(held, other, self.clock_limit, self.ties),
         }
         if let Some(before) = before {
             held.restore_versions(&before);

@@ -13,7 +13,7 @@ use alloc::sync::Arc;
 use core::hash::{Hash, Hasher};
 use smallvec::SmallVec;
 
-/// The content of one version.
+/// The content of one version. Values are ordered by their bytes, and a tombstone comes after all of them.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Content {

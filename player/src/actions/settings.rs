@@ -56,11 +56,16 @@ impl Change {
         let mut said = Vec::new();
         if let Some(n) = change.n {
             let in_use = deck.run.snapshot().replicas();
+            let config = deck.stage.tuned_config(&deck.run);
             // Without gossip, nodes do not learn of the new replicas, so requests do not wait for their copies.
-            said.push(if n > in_use && deck.stage.tuned_config(&deck.run).gossip.is_some() {
-                format!("N is {n} once the new replicas have their copies; until then requests use {in_use}")
-            } else {
+            said.push(if n <= in_use || config.gossip.is_none() {
                 format!("N is {n} from the next request on")
+            } else if !config.changes_n_at_once() {
+                format!("N is {n} once the new replicas have their copies; until then requests use {in_use}")
+            } else if deck.run.snapshot().delays_higher_n() {
+                format!("N is {n} once the membership change has ended; until then requests use {in_use}")
+            } else {
+                format!("N is {n} from the next request on; the new replicas are empty until a repair")
             });
         }
         for (name, request, value) in [("R", "get", change.r), ("W", "put", change.w)] {

@@ -121,8 +121,13 @@ impl Stage {
             _ => Some(format!("{} nodes are back", down.len())),
         };
         let conditions: Vec<String> = healed.into_iter().chain(back).collect();
-        let until =
-            if conditions.is_empty() { "they have their copies".to_owned() } else { text::list(conditions) };
+        let until = if now.config.changes_n_at_once() {
+            "the membership change has ended".to_owned()
+        } else if conditions.is_empty() {
+            "they have their copies".to_owned()
+        } else {
+            text::list(conditions)
+        };
         Some(format!("Requests use {in_use}: the new replicas count once {until}."))
     }
 }

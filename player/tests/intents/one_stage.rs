@@ -50,6 +50,24 @@ fn on_any_seed_the_second_replica_misses_the_write_and_either_cure_mends_it() {
 }
 
 #[test]
+fn a_repair_that_would_fail_is_not_offered() {
+    let mut start = short_playground();
+    start.link.file =
+        start.link.file.edited(|scenario| scenario.setup.config.rules = ringside_core::RuleSet::Cassandra);
+    let mut session = open(&start, Past::default());
+    session.handle(miss()).unwrap();
+    assert_eq!(offered(&session), Some(B));
+    session.handle(Action::Act(Act::Crash(NodeId(3)))).unwrap();
+    assert!(is_stale(&session, B) && offered(&session).is_none());
+    session.handle(Action::Act(Act::Repair(B))).unwrap();
+    assert!(
+        caption(&session).starts_with("The repair of B fails, and changes nothing."),
+        "{}",
+        caption(&session)
+    );
+}
+
+#[test]
 #[ignore = "slow: cargo xtask test --only native"]
 fn after_any_moves_a_write_is_missed_unless_the_button_is_off_and_the_offered_repair_works() {
     after_any_moves(300, |mut session| {

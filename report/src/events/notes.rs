@@ -37,6 +37,7 @@ impl Writer<'_> {
             | Note::ExtraAck { .. }
             | Note::CountedLate { .. }
             | Note::HintStored { .. }
+            | Note::HintWithheld { .. }
             | Note::HintsSent { .. }
             | Note::HintDelivered { .. }
             | Note::HintExpired { .. }
@@ -137,6 +138,11 @@ impl Writer<'_> {
             let mut object = self.hint("hint-stored", *owner, key);
             object["op"] = json!(request.map(|request| self.op(request)));
             object["superseded"] = json!(superseded);
+            return object;
+        }
+        if let Note::HintWithheld { request, owner, key } = note {
+            let mut object = self.hint("hint-withheld", *owner, key);
+            object["op"] = json!(self.op(*request));
             return object;
         }
         if let Note::HintsSent { owner, hints, failures } = note {

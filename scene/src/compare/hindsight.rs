@@ -91,7 +91,7 @@ fn reconsidered(run: &Recording, position: u64) -> Option<&Op> {
 fn waits_for_copies(run: &Recording, change: &ConfigChange, position: u64) -> bool {
     change.n.is_some_and(|n| {
         let then = run.snapshot(position);
-        then.config.gossip.is_some() && n > then.replicas()
+        then.config.gossip.is_some() && !then.config.changes_n_at_once() && n > then.replicas()
     })
 }
 

@@ -222,7 +222,7 @@ impl Exchange {
 
     /// The repair that this exchange is a part of, if that has missed a peer.
     pub(crate) fn incomplete_repair(&self, view: &View<'_>) -> Option<IncompleteRepair> {
-        IncompleteRepair::of(view.trace(), view.trace().message(self.root).sent_at, view.snapshot)
+        IncompleteRepair::of(view.recording, view.trace().message(self.root).sent_at, view.snapshot)
     }
 
     /// The keys that the exchange has changed on one side.

@@ -2,6 +2,7 @@
 
 use crate::View;
 use ringside_core::{Key, NodeId, ReadRepair, Rules, Siblings};
+use ringside_sim::warnings::IncompleteRepair;
 
 pub(crate) struct StaleCopies {
     /// The stale replicas, in the order of the preference list. The cures are those of the first, and the others share them.
@@ -51,7 +52,8 @@ fn cures(view: &View<'_>, key: &Key, replica: NodeId) -> Vec<Cure> {
                 _ => None,
             }
         });
+    let can_repair = has_source && IncompleteRepair::blocked(view.setup(), snapshot, replica).is_none();
     let cures =
-        [(has_source && gets_repair).then_some(Cure::Get), has_source.then_some(Cure::Repair), by_hint];
+        [(has_source && gets_repair).then_some(Cure::Get), can_repair.then_some(Cure::Repair), by_hint];
     cures.into_iter().flatten().collect()
 }

@@ -15,7 +15,7 @@ use ringside_core::{Kind, NodeId, Note, Time, Versions};
 use ringside_sim::lesson::Spot;
 use ringside_sim::trace::OpEnd;
 use ringside_sim::warnings::IncompleteRepair;
-use ringside_sim::{Claim, MessageRecord, Op, OpOutcome, Recording, Verdict};
+use ringside_sim::{Act, Claim, MessageRecord, Op, OpOutcome, Recording, Verdict};
 use std::cell::LazyCell;
 
 /// The most candidate moments of one kind that are examined, since each needs a snapshot.
@@ -134,7 +134,7 @@ impl<'a> Search<'a> {
 
     /// The first moment of each kind that the run has, the most important first.
     fn candidates(&self) -> impl Iterator<Item = Spot> {
-        let kinds: [fn(&Self) -> Option<Spot>; 15] = [
+        let kinds: [fn(&Self) -> Option<Spot>; 17] = [
             |it| it.stops().find(|spot| it.best_view(*spot) == StageView::CHARTS),
             |it| it.violation,
             Self::change_or_failure,
@@ -142,7 +142,9 @@ impl<'a> Search<'a> {
             Self::failure,
             |it| it.exchange(1),
             Self::incomplete_repair,
+            Self::blocked_repair,
             Self::siblings,
+            Self::withheld_hint,
             Self::hint,
             |it| it.noted(|note| matches!(note, Note::Repairs { .. })),
             Self::further_read,
@@ -230,10 +232,20 @@ impl<'a> Search<'a> {
     fn incomplete_repair(&self) -> Option<Spot> {
         let trace = self.recording.trace();
         let end = LazyCell::new(|| self.recording.snapshot(self.end));
-        let misses = |root| IncompleteRepair::of(trace, trace.message(root).sent_at, &end).is_some();
+        let misses = |root| IncompleteRepair::of(self.recording, trace.message(root).sent_at, &end).is_some();
         let first =
             self.beats().find(|beat| matches!(beat.subject, Subject::Exchange(root) if misses(root)))?;
         self.outcome(first.subject)
+    }
+
+    /// The first repair that fails at once.
+    fn blocked_repair(&self) -> Option<Spot> {
+        let (setup, trace) = (self.recording.setup(), self.recording.trace());
+        let is_blocked = |beat: &&Beat| {
+            matches!(trace.act_at(beat.position), Some(Act::Repair(node)) if beat.subject == Subject::Cluster
+                && IncompleteRepair::blocked(setup, &self.recording.snapshot(beat.position), *node).is_some())
+        };
+        self.beats().find(is_blocked).map(|beat| self.spot(beat.position))
     }
 
     /// The last moment at which the caption is about `subject`. Generated captions are preferred, since an author's `say` text
@@ -269,6 +281,12 @@ impl<'a> Search<'a> {
         self.answer(|op, end| {
             !op.kind.is_write() && end.returned.as_ref().is_some_and(|found| found.values().count() > 1)
         })
+    }
+
+    /// The outcome of the first write that leaves no hint, since the hint window has passed.
+    fn withheld_hint(&self) -> Option<Spot> {
+        let (write, _) = self.answers().find(|(op, _)| !op.unhinted.is_empty())?;
+        self.outcome(Subject::Request(write.request))
     }
 
     /// The moment for the first stored hint: when its write has been answered and has reached the replicas that are up, if the

@@ -193,6 +193,7 @@ fn woke(view: &View<'_>, event: &Event, node: NodeId, wake: Wake) -> Sentence {
         Wake::Silence => beliefs::silence(view, event, node),
         Wake::Unanswered(by) => beliefs::unanswered(view, event, node, by),
         Wake::Collection => with_beliefs(tombstones::due(view, event, node)),
+        Wake::SecondPass => with_beliefs(exchanges::second_pass(view, node)),
         Wake::AntiEntropy => with_beliefs(exchanges::due(view, event, node)),
     }
 }

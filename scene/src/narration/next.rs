@@ -103,6 +103,7 @@ pub(crate) fn timer(view: &View<'_>, wake: Wake) -> String {
         Wake::Handoff(owner) => format!("hint replay to {}", view.name(owner)),
         Wake::HintExpiry => "a hint expires".to_owned(),
         Wake::AntiEntropy => "compares its replicas".to_owned(),
+        Wake::SecondPass => "the second pass of its repair".to_owned(),
         Wake::Collection => "a tombstone is due".to_owned(),
         Wake::Transfer => "resends a range".to_owned(),
     }

@@ -2,18 +2,34 @@
 
 use crate::View;
 use crate::facts::movement::Movement;
+use crate::narration::narrate::Sentence;
 use crate::narration::text;
 use ringside_core::{Key, NodeId};
 use ringside_sim::warnings::IncompleteRepair;
 
 /// `The repair missed C`, where `peers` is the wording of all its [peers](IncompleteRepair::peers).
-pub(crate) fn of_repair(repair: &IncompleteRepair, peers: &str) -> String {
+pub(crate) fn of_repair(view: &View<'_>, repair: &IncompleteRepair, peers: &str) -> String {
     let verb = match repair.awaited().len() {
+        _ if repair.has_failed(view.setup()) => "failed for",
         0 => "missed",
         all if all == repair.peers().len() => "waits for",
         _ => "is incomplete for",
     };
     format!("The repair {verb} {peers}")
+}
+
+/// The peers, with their states, for want of which a repair of `node` fails at once at the view's moment: `C (down)`.
+pub(crate) fn blocking_peers(view: &View<'_>, node: NodeId) -> Option<String> {
+    let repair = IncompleteRepair::blocked(view.setup(), view.snapshot, node)?;
+    Some(repair.describe(view.setup(), &|peers| text::few(view, peers)))
+}
+
+/// The caption of a repair that has [blocking peers](blocking_peers).
+pub(crate) fn of_blocked_repair(view: &View<'_>, node: NodeId) -> Option<Sentence> {
+    Some(Sentence::new(
+        format!("The repair of {} fails, and changes nothing.", view.name(node)),
+        format!("It needs every replica of its ranges, also {}.", blocking_peers(view, node)?),
+    ))
 }
 
 /// The keys that a change has left with fewer copies than replicas, and the writes that it has lost, as sentences without their full stops.

@@ -69,7 +69,11 @@ impl Topic {
     fn has(self, trace: &Trace, event: &Event) -> bool {
         self == Self::of(trace, event)
             || self == Self::Requests && !event.answers.is_empty()
-            || self == Self::Hints && event.notes.iter().any(|note| matches!(note, Note::HintStored { .. }))
+            || self == Self::Hints
+                && event
+                    .notes
+                    .iter()
+                    .any(|note| matches!(note, Note::HintStored { .. } | Note::HintWithheld { .. }))
     }
 
     /// The primary topic of an event.
@@ -99,7 +103,7 @@ impl Topic {
                 }
                 Wake::HalfTime(_) | Wake::Handoff(_) | Wake::HintExpiry => Self::Hints,
                 Wake::Gossip | Wake::Silence | Wake::Unanswered(_) => Self::Gossip,
-                Wake::AntiEntropy | Wake::Collection => Self::Repairs,
+                Wake::AntiEntropy | Wake::SecondPass | Wake::Collection => Self::Repairs,
                 Wake::Transfer => Self::Members,
             },
         }

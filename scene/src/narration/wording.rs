@@ -144,12 +144,22 @@ pub(crate) fn stale_cause(view: &View<'_>, write: &Op, cause: Staleness) -> Opti
         Staleness::Merged => "the merge discarded the write",
         Staleness::Resurrected { .. } => "the tombstone was collected",
         Staleness::HintAck { .. } => "only a hint acked the write",
+        Staleness::NoHint => "no node stored the write",
         Staleness::Fallback { request, .. } if request == write.request => "a fallback took the write",
         Staleness::Fallback { .. } => "a fallback answered the get",
         Staleness::NoOverlap { .. } => "the quorums did not overlap",
         Staleness::ChangedN { .. } | Staleness::ChangedMembers { .. } => "the replicas had changed",
     };
     Some(fixed.to_owned())
+}
+
+/// The sentence that a write has left no hint for some replicas; empty if it has not, so far.
+pub(crate) fn withheld_hints(view: &View<'_>, write: &Op) -> String {
+    let owners = write.unhinted_by(view.position);
+    if owners.is_empty() {
+        return String::new();
+    }
+    format!("No hint is stored for {}: the hint window has passed.", text::few(view, &owners))
 }
 
 impl Freshness<'_> {

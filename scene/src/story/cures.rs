@@ -7,6 +7,7 @@ use crate::facts::wiped::Wipe;
 use crate::narration::text;
 use ringside_core::NodeId;
 use ringside_sim::Act;
+use ringside_sim::warnings::IncompleteRepair;
 
 impl Scene<'_> {
     /// A node that a repair would mend: a stale replica of the scene's key, or else one that lacks keys.
@@ -80,7 +81,7 @@ impl Scene<'_> {
     }
 
     /// The node to which a repair would bring the most keys, or the one that has just lost its disk. A stale copy of the scene's key
-    /// comes first, since the picture shows that.
+    /// comes first, since the picture shows that. `None` if that node's repair would fail.
     fn lack(&self) -> Option<Lack> {
         let now = self.view.snapshot;
         let stale = self.stale().zip(self.view.key());
@@ -93,7 +94,8 @@ impl Scene<'_> {
         };
         let all = self.story.lacks.get(now.position, || Lack::all(now));
         let lacks = all.iter().rev().copied().filter(covers_stale);
-        lacks.max_by_key(|lack| (self.has_just_wiped(lack.node), lack.repairable))
+        let lack = lacks.max_by_key(|lack| (self.has_just_wiped(lack.node), lack.repairable))?;
+        IncompleteRepair::blocked(self.view.setup(), now, lack.node).is_none().then_some(lack)
     }
 
     /// The sentences that say what would bring a node its keys, and what nothing can bring back.

@@ -282,6 +282,7 @@ impl Reader {
                 Note::Forwards { .. }
                     | Note::Coordinates { .. }
                     | Note::HintStored { .. }
+                    | Note::HintWithheld { .. }
                     | Note::Repairs { .. }
             )
         };

@@ -255,6 +255,9 @@ fn written(view: &View<'_>, op: &Op, end: &OpEnd, after: &str) -> Sentence {
     if let Some(discarded) = discarded(view, op) {
         return Sentence::new(lead, format!("But {discarded}"));
     }
+    if op.is_acknowledged_by_nobody() {
+        return Sentence::new(lead, "But no node has acked it.").and(&wording::withheld_hints(view, op));
+    }
     // Under a strict quorum a hint does not count. The caption first names the acks that met W, or the hint would seem to have
     // met it.
     let mut hints = hints(view, op);
@@ -515,7 +518,11 @@ fn missed(view: &View<'_>, op: &Op) -> String {
         Some(other) => format!(", and also a write to “{}”", text::brief(other.key.as_str())),
         None => String::new(),
     };
-    text::of_node(format!("{} missed it{more}.", text::few(view, &nodes)))
+    text::of_node(
+        format!("{} missed it{more}. {}", text::few(view, &nodes), wording::withheld_hints(view, op))
+            .trim_end()
+            .to_owned(),
+    )
 }
 
 /// The nodes without repetitions, in the order of their first appearance.

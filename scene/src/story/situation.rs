@@ -11,7 +11,7 @@ use crate::narration::narrate::Sentence;
 use crate::narration::situation::{
     FAILED_SINCE, of_fault, of_harm, of_health, of_losses, of_menders, of_relief, of_stale_gets, of_trouble,
 };
-use crate::narration::text;
+use crate::narration::{shortfalls, text};
 use ringside_core::{NodeId, Note, Quorum, Span, Want};
 use ringside_sim::Act;
 use ringside_sim::faults::{Fault, FaultPeriod};
@@ -109,7 +109,12 @@ impl Scene<'_> {
             };
             if let Fault::RaisingN(n) = period.fault {
                 let in_use = view.snapshot.replicas();
-                let rest = format!("Requests use {in_use} replicas until the new ones have their copies.");
+                let until = if view.snapshot.config.changes_n_at_once() {
+                    "the membership change has ended"
+                } else {
+                    "the new ones have their copies"
+                };
+                let rest = format!("Requests use {in_use} replicas until {until}.");
                 return Some((format!("N is rising to {n}."), rest));
             }
             let Fault::Change(node, want) = period.fault else { return None };
@@ -194,6 +199,12 @@ impl Scene<'_> {
     fn repair(&self, position: u64, node: NodeId, is_fresh: bool) -> News {
         let view = &self.view;
         let name = view.name(node);
+        // The repair is the latest action, so the faults are still those that it met.
+        if view.trace().event(position).is_some_and(|event| event.sent.is_empty())
+            && let Some(sentence) = shortfalls::of_blocked_repair(view, node)
+        {
+            return News { sentence, is_over: !is_fresh };
+        }
         if is_fresh {
             let rest = "It compares Merkle trees with the other replicas.";
             return News { sentence: Sentence::new(format!("{name} runs a repair."), rest), is_over: false };

@@ -12,7 +12,7 @@ use crate::facts::loss::Loss;
 use crate::facts::{is_uneventful, wait};
 use crate::narration::markdown::Styled;
 use crate::narration::narrate::{self, Sentence};
-use crate::narration::{label, text, traffic};
+use crate::narration::{label, shortfalls, text, traffic};
 use crate::story::path::{self, Phase};
 use crate::story::violation::Violation;
 use crate::story::{Gesture, Scene, Subject, conclusions, handoffs, opening, requests, stop_at};
@@ -334,6 +334,9 @@ impl Scene<'_> {
             (_, Some(Act::Wipe(node))) => (format!("{} lost its disk", view.name(*node)), String::new()),
             (_, Some(Act::RestartOld(node))) => {
                 (format!("{} restarted", view.name(*node)), "from an old snapshot".to_owned())
+            }
+            (_, Some(Act::Repair(node))) if let Some(peers) = shortfalls::blocking_peers(view, *node) => {
+                ("Repair failed".to_owned(), format!("it needs {peers}"))
             }
             (_, Some(Act::Partition(_))) => ("Partition".to_owned(), String::new()),
             (_, Some(Act::Heal)) => ("Network healed".to_owned(), String::new()),

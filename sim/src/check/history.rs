@@ -11,6 +11,7 @@ use crate::history::trace::{Op, OpEnd, OpKind, Trace};
 use crate::model::references::OpOutcome;
 use crate::model::setup::Setup;
 use ringside_core::order::by_number;
+use ringside_core::version::Ties;
 use ringside_core::{Key, Note, RequestId, Siblings, Version, Versions};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -220,7 +221,13 @@ impl<'a> History<'a> {
 
     /// Whether, under last-write-wins, `write` outranks `over` by timestamp and is not superseded by `over`.
     fn wins(&self, write: &Op, over: &Op) -> bool {
-        write.rank() > over.rank() && !self.supersedes(over, write)
+        self.outranks(write, over) && !self.supersedes(over, write)
+    }
+
+    /// Whether versioning is last-write-wins, and a replica that receives both writes keeps `one`.
+    pub(super) fn outranks(&self, one: &Op, other: &Op) -> bool {
+        let ties = Ties::of(&self.setup.config);
+        one.rank(ties) > other.rank(ties)
     }
 
     /// Whether a replica that has `earlier` drops it for `later`: by superseding it or, under last-write-wins, by its timestamp.

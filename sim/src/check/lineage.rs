@@ -67,7 +67,7 @@ impl WriteOrder<'_> {
     /// Whether versioning is last-write-wins and a replica that receives both writes keeps `one`.
     #[must_use]
     pub fn outranks(&self, one: &Op, other: &Op) -> bool {
-        one.rank() > other.rank()
+        self.0.outranks(one, other)
     }
 }
 

@@ -8,7 +8,7 @@ pub(super) use toll::has_lost_race;
 
 use super::copies::Copies;
 use super::history::{History, grouped};
-use super::words::{content, dot, nodes, preloaded, quoted, were, who};
+use super::words::{content, dot, nodes, preloaded, quoted, were, who, without_hint};
 use super::{Evidence, Finding, timestamps};
 use crate::history::snapshot::{LostWrite, NodeSnapshot, NodeState, Snapshot, is_former_member};
 use crate::history::trace::{Op, OpEnd};
@@ -92,9 +92,10 @@ pub(super) fn check<'a>(history: &History<'a>, evidence: Evidence<'a>) -> Findin
         let toll = Toll::of(history, evidence.snapshot, &copies, lost);
         let lost = &toll.writes[0];
         let outranked = || timestamps::lost_to(history, lost.op, &lost.remains(evidence.snapshot));
+        let unstored = || lost.op.is_acknowledged_by_nobody().then(|| without_hint(lost.op));
         // Blame timestamps first: a write that lost under last-write-wins would be gone even without a disk fault.
         return broken(history, evidence.snapshot, lost, toll.sentence())
-            .excused(outranked().or_else(|| copies.excuse(lost.op)));
+            .excused(outranked().or_else(unstored).or_else(|| copies.excuse(lost.op)));
     }
     let (collected, kept): (Vec<_>, Vec<_>) =
         current_writes(history).into_iter().partition(|op| history.is_collected(op));
@@ -204,14 +205,18 @@ fn broken(history: &History<'_>, snapshot: &Snapshot, lost: &Lost<'_>, count: Op
         format!("At {} no disk in the cluster holds it", snapshot.at)
     };
     let wrote = preloaded(op).unwrap_or_else(|| {
+        let by = if end.replies.is_empty() {
+            "without any replica".to_owned()
+        } else {
+            format!("by {}", nodes(history.setup, &end.replies))
+        };
         format!(
-            "{} wrote {} to {}{}, acknowledged at {} by {}",
+            "{} wrote {} to {}{}, acknowledged at {} {by}",
             who(history.setup, op),
             content(op),
             quoted(op.key.as_str()),
             op.dot.map_or_else(String::new, |(name, _)| format!(" as {}", dot(history.setup, name))),
             end.at,
-            nodes(history.setup, &end.replies),
         )
     });
     let count = count.map(|count| count + " For example, ").unwrap_or_default();

@@ -41,7 +41,11 @@ pub(super) fn before_first_request(setup: &Setup, trace: &Trace) -> u64 {
     let applications = noted(trace, 0, before).filter(|(_, _, note)| applies_n(note));
     let up_to_date: BTreeSet<NodeId> = applications.map(|(_, node, _)| node).collect();
     let members = setup.founding().count();
-    if n <= setup.config.n || up_to_date.len() >= members { before } else { 0 }
+    if n <= setup.config.n || setup.config.changes_n_at_once() || up_to_date.len() >= members {
+        before
+    } else {
+        0
+    }
 }
 
 /// The actions of a run that may make a disk lose data, each as its position and the affected node.

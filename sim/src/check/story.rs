@@ -89,6 +89,7 @@ impl Story {
             own: None,
             sent: smallvec::SmallVec::new(),
             hinted: Box::default(),
+            unhinted: Box::default(),
             end: None,
         });
         OpBuilder { story: self, ends: 0 }

@@ -132,7 +132,11 @@ impl<'a> Run<'a> {
             Threat::LastingFault => convergence::hindered_gossip(evidence, settings.config()),
             // The case `LastingFault` covers rare exchanges too: it counts the exchanges that this run has time for.
             Threat::RareExchanges => None,
-            Threat::ExpiredHint | Threat::ForgottenRing | Threat::MergedCopies | Threat::StuckHint => None,
+            Threat::ExpiredHint
+            | Threat::WithheldHint
+            | Threat::ForgottenRing
+            | Threat::MergedCopies
+            | Threat::StuckHint => None,
         }
     }
 
@@ -173,6 +177,7 @@ impl<'a> Run<'a> {
             Threat::ExpiredHint => {
                 trace.hints().iter().any(|hint| hint.position <= position && hint.fact == HintFact::Expired)
             }
+            Threat::WithheldHint => self.history.acknowledged().any(|(op, _)| op.is_acknowledged_by_nobody()),
             Threat::StuckHint => snapshot.over && snapshot.nodes.iter().any(|node| !node.hints.is_empty()),
             _ => self.excuse_for(property, risk, None).is_some(),
         }

@@ -5,20 +5,19 @@ use super::words::name;
 use crate::history::staleness::Misorder;
 use crate::history::trace::{Op, Stamp};
 use ringside_core::order::by_number;
-use ringside_core::{Dot, Key, Siblings, Time};
+use ringside_core::{Key, Siblings, Time};
 
 impl Misorder {
     /// Why `winner` won over `loser`. `None` unless versioning is last-write-wins, and `winner` outranks `loser` without
     /// superseding it.
     pub(super) fn of(history: &History<'_>, loser: &Op, winner: &Op) -> Option<Self> {
-        if winner.rank()? <= loser.rank()? || history.supersedes(winner, loser) {
+        if !history.outranks(winner, loser) || history.supersedes(winner, loser) {
             return None;
         }
         let lost = Stamped::of(history, loser)?;
         let won = Stamped::of(history, winner)?;
         let is_tie = won.stamp.timestamp == lost.stamp.timestamp;
-        let with_right_clocks = |write: &Stamped<'_>| (write.with_right_clock(), write.dot);
-        if with_right_clocks(&won) < with_right_clocks(&lost)
+        if won.with_right_clock() < lost.with_right_clock()
             || (won.with_right_clock() == lost.with_right_clock() && !is_tie)
         {
             let blamed = if won.stamp.skew > lost.stamp.skew.saturating_neg() { winner } else { loser };
@@ -58,7 +57,6 @@ pub(super) fn lost_to<'a>(history: &History<'a>, loser: &Op, kept: &Siblings) ->
 /// A write that has got its timestamp.
 struct Stamped<'a> {
     op: &'a Op,
-    dot: Dot,
     stamp: Stamp,
     /// The true simulated time at which the write got its timestamp.
     time: Time,
@@ -67,7 +65,7 @@ struct Stamped<'a> {
 impl<'a> Stamped<'a> {
     fn of(history: &History<'_>, op: &'a Op) -> Option<Self> {
         let stamp = **op.stamp.as_ref()?;
-        Some(Self { op, dot: op.dot?.0, stamp, time: history.trace.time_of(stamp.position) })
+        Some(Self { op, stamp, time: history.trace.time_of(stamp.position) })
     }
 
     /// The timestamp that a right clock would have given, in µs. That is the true time, or a few µs more if a client has kept the
@@ -133,8 +131,8 @@ fn after_timeout(history: &History<'_>, write: &Op) -> String {
 fn same_timestamp(one: &Op, other: &Op) -> String {
     let (first, second) = if one.request < other.request { (one, other) } else { (other, one) };
     let were_kept_apart = |write: &Op| write.stamp.as_ref().is_some_and(|stamp| stamp.skew == 0);
-    let differ =
-        first.rank().map(|(timestamp, _)| timestamp) != second.rank().map(|(timestamp, _)| timestamp);
+    let timestamp = |write: &Op| write.stamp.as_ref().map(|stamp| stamp.timestamp);
+    let differ = timestamp(first) != timestamp(second);
     let how = if differ && were_kept_apart(first) && were_kept_apart(second) {
         "were sent within microseconds of each other"
     } else {

@@ -153,6 +153,14 @@ pub(super) fn returned<'a>(history: &History<'a>, get: Get<'a>) -> String {
     list(&all)
 }
 
+/// Why a write was [acknowledged by nobody](Op::is_acknowledged_by_nobody), as a clause.
+pub(super) fn without_hint(write: &Op) -> String {
+    format!(
+        "at W = any, {} was acknowledged without a hint, since its replicas were past the hint window",
+        write.id
+    )
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -5,6 +5,7 @@ pub mod causality;
 pub mod faults;
 pub mod hints;
 pub(crate) mod links;
+pub(crate) mod peers;
 pub(crate) mod prospect;
 pub mod snapshot;
 pub(crate) mod staleness;

@@ -246,6 +246,12 @@ impl Snapshot {
         self.nodes.iter().any(|node| Some(self.side(node.id)) != first)
     }
 
+    /// Whether a higher N would wait for a membership change: its own, or one that is pending.
+    #[must_use]
+    pub fn delays_higher_n(&self) -> bool {
+        delays_higher_n(&self.config, &self.plan)
+    }
+
     /// Whether there is anything that a heal would end.
     #[must_use]
     pub fn needs_healing(&self) -> bool {
@@ -253,10 +259,14 @@ impl Snapshot {
     }
 }
 
+/// Whether requests go on with the plan's N when a higher one is set. Without gossip no plan spreads, so a new N applies at once.
+pub(crate) const fn delays_higher_n(config: &Config, plan: &Plan) -> bool {
+    config.gossip.is_some() && (!config.changes_n_at_once() || plan.pending().is_some())
+}
+
 /// How many replicas of a key requests use, on a node with these settings and this plan.
 pub(crate) fn replicas_under(config: &Config, plan: &Plan) -> u32 {
-    // Without gossip no membership plan spreads, so a new N applies at once.
-    let n = if config.gossip.is_some() { config.n.min(plan.replicas()) } else { config.n };
+    let n = if delays_higher_n(config, plan) { config.n.min(plan.replicas()) } else { config.n };
     let ring = plan.ring();
     // A datacenter may have fewer nodes than its replication factor.
     if ring.centres().is_empty() { n } else { ring.replicas(n) }

@@ -35,6 +35,9 @@ pub enum Staleness {
         /// The replica that the hint is for.
         owner: NodeId,
     },
+    /// The write used the consistency level `any`, and was acknowledged although the outages of all its replicas were too long for
+    /// a hint.
+    NoHint,
     /// The quorums of the write and the get had no replica in common, because one of them was a sloppy quorum that counted a
     /// fallback node.
     Fallback {
@@ -97,7 +100,7 @@ pub enum Misorder {
     WrongClock(RequestId),
     /// The winner got its timestamp after it had timed out.
     LateWrite,
-    /// The timestamps are equal, and the order of the coordinators decides.
+    /// The timestamps are equal, and the [`Ties`](ringside_core::version::Ties) decide.
     Tie,
     /// The writes were concurrent, and the winner got the later timestamp.
     Concurrent,

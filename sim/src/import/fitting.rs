@@ -9,7 +9,7 @@ use crate::model::setup::Setup;
 use crate::support::rng::Rng;
 use ringside_core::order::by_number;
 use ringside_core::ring::{Centre, Member, Placement, RingOptions};
-use ringside_core::{Layout, Ring};
+use ringside_core::{Layout, Ring, RuleSet};
 
 /// The most orders that are tried. With few tokens, some orders cannot give the wanted shares, whatever the lengths.
 const ORDERS: u64 = 8;
@@ -22,6 +22,7 @@ const FITTED: f64 = 0.000_5;
 pub(super) struct Datacenter<'a> {
     name: &'a str,
     copies: u32,
+    rules: RuleSet,
     nodes: Vec<Node<'a>>,
 }
 
@@ -55,7 +56,7 @@ impl<'a> Datacenter<'a> {
         };
         let rows = ownership::alternating(std::slice::from_ref(group));
         let nodes = rows.into_iter().map(node).collect::<Option<_>>()?;
-        (copies > 0).then_some(Self { name: group.name, copies, nodes })
+        (copies > 0).then_some(Self { name: group.name, copies, rules: setup.config.rules, nodes })
     }
 
     pub(super) fn tokens(&self) -> u64 {
@@ -118,7 +119,8 @@ impl<'a> Datacenter<'a> {
     /// Ranges of equal length for tokens in this order. Other datacenters have no effect on their replicas.
     fn equal_ranges(&self, order: &[usize]) -> Vec<Range> {
         let members: Vec<Member<'_>> = self.nodes.iter().map(|node| node.member).collect();
-        let mut options = RingOptions::default().with_size(RingOptions::MAX_PLACED as u64);
+        let mut options =
+            RingOptions::default().with_rules(self.rules).with_size(RingOptions::MAX_PLACED as u64);
         for (position, node) in (0..).zip(order) {
             options = options.and_then(|options| options.with_token(members[*node].name, position));
         }

@@ -1,4 +1,4 @@
-//! The parts of [`RuleSet`] that the simulator carries out, since they concern clients and the network.
+//! The parts of [`RuleSet`] that the simulator carries out, since they concern clients, operators and the network.
 
 use super::setup::Setup;
 use ringside_core::{RuleSet, Versions};
@@ -13,6 +13,13 @@ impl Setup {
 
     /// Whether a node discards a request, or a message that asks it for work on one, that is older than the timeout.
     pub(crate) fn requests_expire(&self) -> bool {
+        self.config.rules == RuleSet::Cassandra
+    }
+
+    /// Whether a repair covers all replicas of its node's ranges: it needs every peer, and makes a second pass. Otherwise the node
+    /// makes one exchange with each peer that it reaches.
+    #[must_use]
+    pub fn repairs_all_replicas(&self) -> bool {
         self.config.rules == RuleSet::Cassandra
     }
 

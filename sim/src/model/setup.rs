@@ -5,7 +5,7 @@ use crate::model::workload::ClientRouting;
 use crate::support::delay::{Delay, Delays};
 use crate::support::names::MAX_NAME;
 use ringside_core::ring::{self, Member, Placement, RingOptions};
-use ringside_core::{Config, Founders, Layout, NodeId, Ring, Span};
+use ringside_core::{Config, Founders, Layout, NodeId, Ring, RuleSet, Span};
 use std::sync::Arc;
 
 use crate::support::ratio::Ratio;
@@ -255,7 +255,9 @@ impl Setup {
         };
         let centres: Vec<ring::Centre> = self.centres.iter().map(centre).collect();
         let layout = Layout { placement: self.placement, vnodes: self.vnodes, salt: 0 };
-        self.ring_options.ring(layout, &members, &centres)
+        // The rules matter only to the racks of datacenters, and a ring without options is faster.
+        let rules = if centres.is_empty() { RuleSet::default() } else { self.config.rules };
+        self.ring_options.clone().with_rules(rules).ring(layout, &members, &centres)
     }
 }
 

@@ -2,7 +2,8 @@
 
 use super::Recording;
 use crate::history::trace::{Event, Trace, What};
-use ringside_core::{Kind, Wake};
+use ringside_core::node::hints::HintWindow;
+use ringside_core::{Config, Kind, Wake};
 
 /// A source of events that goes on while a run only waits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -35,7 +36,9 @@ impl Recording {
             return None;
         }
         let is_notable = |routine: &Routine| counts[*routine as usize] > events.len() / 100 * NOTABLE_PERCENT;
-        let changes: Vec<&str> = Routine::ALL.into_iter().filter(is_notable).map(Routine::remedy).collect();
+        let config = &self.setup().config;
+        let changes: Vec<&str> =
+            Routine::ALL.into_iter().filter(is_notable).map(|routine| routine.remedy(config)).collect();
         Some(changes.join(" and "))
     }
 }
@@ -72,11 +75,14 @@ impl Routine {
         }
     }
 
-    const fn remedy(self) -> &'static str {
+    const fn remedy(self, config: &Config) -> &'static str {
         match self {
             Self::Gossip => "gossip = \"off\"",
             Self::AntiEntropy => "anti_entropy = \"off\"",
-            Self::HintRetries => "a shorter hint_window",
+            Self::HintRetries => match HintWindow::of(config) {
+                HintWindow::Age => "a shorter hint_window",
+                HintWindow::Outage => "hinted_handoff = false",
+            },
             Self::CollectionRetries => "tombstones to a grace period or \"keep\"",
         }
     }

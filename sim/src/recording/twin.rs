@@ -225,7 +225,7 @@ impl Twin {
         let set = Placed { after: position, at, act: Act::Set(versus.change().clone()) };
         let mut run = original.with_other_acts(earlier.chain([set]).collect(), position);
         run.run_on(1);
-        if versus.config().n > run.snapshot(run.len()).replicas() {
+        if !versus.config().changes_n_at_once() && versus.config().n > run.snapshot(run.len()).replicas() {
             let switches = |note: &Note| matches!(note, Note::Switched { change: Change::Replicas(_), .. });
             let mut copied = run.clone();
             let has_switched = |run: &Recording| {

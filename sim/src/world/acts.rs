@@ -65,7 +65,7 @@ impl World {
             Act::StopWorkloads => self.stop_workloads(),
             Act::Network(change) => self.change_network(&change),
             Act::Set(change) => self.set(&change, &mut draft),
-            Act::Repair(node) => self.handle(node, Input::Repair, &mut draft),
+            Act::Repair(node) => self.repair(node, &mut draft),
             Act::Join(node) => self.join(node, None, &mut draft),
             Act::Replace { dead, new } => self.replace(dead, new, &mut draft),
             Act::Remove(dead) => self.remove(dead, &mut draft),

@@ -43,6 +43,7 @@ impl Detail {
                 Note::Coordinates { .. }
                     | Note::Minted { .. }
                     | Note::HintStored { .. }
+                    | Note::HintWithheld { .. }
                     | Note::Collected { .. }
             ),
             Self::Nothing => false,

@@ -144,6 +144,7 @@ impl World {
                 self.last_step = self.last_step.max(at);
             }
         }
+        self.schedule_second_passes();
         self.schedule_untimed();
         if let Draft { at, what, notes, sent, answers, log: Some(log), .. } = draft {
             log.happened(Event { at, what, notes: notes.into(), sent, answers: answers.into() });

@@ -2,6 +2,7 @@
 
 use super::World;
 use crate::history::faults::{Fault, LinkFault};
+use crate::history::snapshot::delays_higher_n;
 use crate::support::delay::Delays;
 use ringside_core::node::membership::Stamp;
 use ringside_core::order::sort;
@@ -28,8 +29,7 @@ impl World {
         // An action gives all kinds of message the same delay.
         faults.extend(has_other_delay.then_some(Fault::Delay(network.delay.write)));
         faults.extend(self.links.in_force().iter().copied().map(Fault::Hold));
-        // Without gossip no membership plan spreads, so a new N applies at once.
-        let is_raising = self.config.gossip.is_some() && self.config.n > self.plan().replicas();
+        let is_raising = self.config.n > self.plan().replicas() && delays_higher_n(&self.config, self.plan());
         faults.extend(is_raising.then_some(Fault::RaisingN(self.config.n)));
         faults
     }

@@ -19,12 +19,14 @@ pub(super) enum Due {
     Arrival(MessageId, Packet, Option<Loss>),
     /// A message or request that waited while a node was paused.
     Waited(NodeId, Waiting),
+    /// The second pass of this node's repair.
+    SecondPass(NodeId),
 }
 
 /// The order of events at the same time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Rank {
-    /// A manually delivered message, which comes first.
+    /// A manually delivered message or the second pass of a repair, which come first.
     Manual,
     Step,
     Load,

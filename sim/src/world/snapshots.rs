@@ -59,7 +59,7 @@ impl World {
             plan: Arc::clone(plan),
             under_way: self.between_nodes(),
             network: self.network.clone(),
-            loads: self.queue.iter().filter(|due| matches!(due, Due::Load(_))).count(),
+            loads: self.queue.iter().filter(|due| matches!(due, Due::Load(_) | Due::SecondPass(_))).count(),
             links: self.links.clone(),
             lost_writes: self.lost_writes.found.clone(),
         }
@@ -74,7 +74,7 @@ impl World {
         let queued = self.queue.iter().filter_map(|due| match due {
             Due::Arrival(id, ..) => Some(*id),
             Due::Waited(_, message) => waiting(message),
-            Due::Step(_) | Due::Load(_) => None,
+            Due::Step(_) | Due::Load(_) | Due::SecondPass(_) => None,
         });
         let inboxes = self.hosts.iter().flat_map(|host| host.inbox.iter().filter_map(waiting));
         let mut all: Vec<MessageId> =

@@ -90,6 +90,7 @@ impl World {
             Rest::Request(request) => self.has_finished(&|other| other == request),
             Rest::Repair => {
                 self.in_flight().all(|message| message.kind() != Kind::Merkle || background(message))
+                    && !self.has_second_pass_due()
             }
             Rest::Change => {
                 let is_needed = |message: &Message| {
@@ -100,6 +101,7 @@ impl World {
             Rest::Traffic => {
                 !self.queue.iter().any(|due| matches!(due, Due::Load(_)))
                     && !is_resuming()
+                    && !self.has_second_pass_due()
                     && self.in_flight().all(background)
                     && (self.clients.waiting() == 0 || held.next().is_some())
             }

@@ -123,6 +123,7 @@ fn of_stale_read(facts: &Facts<'_>, write: &Op, get: &Op, cause: Staleness) -> (
         Staleness::Merged | Staleness::NotKept { .. } => {
             ("a versioning rule", !facts.judgement(Claim::CausalSiblings).owed)
         }
+        Staleness::NoHint => ("no hint", written.counted.is_empty() && write.hinted.is_empty()),
         Staleness::HintAck { holder, owner, .. } => {
             let is_any = facts.run.trace().level(facts.run.setup(), write) == Level::Any;
             ("a hint as an ack", is_any && written.counted == [(holder, owner)])

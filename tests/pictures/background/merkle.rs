@@ -81,6 +81,9 @@ const PROGRESS: &[Rule] = &[
         let (over, waiting): (Vec<_>, Vec<_>) =
             stuck.partition(|part| part.lost().is_some() || part.is_ignored());
         let verb = match (over.len(), waiting.len()) {
+            (1.., _) if s.reading().run.setup().config.rules == ringside_core::RuleSet::Cassandra => {
+                "failed for "
+            }
             (_, 0) => "missed ",
             (0, _) => "waits for ",
             _ => "is incomplete for ",

@@ -3,12 +3,13 @@
 //! Invariant: a coordinator sends no message to itself. Where it has a part in the write, it stores and counts directly.
 
 use super::{Coordinator, Opening, Pending, Work, keeps_hints};
-use crate::id::{Actor, NodeId, RequestId};
+use crate::id::{Actor, Key, NodeId, RequestId};
 use crate::node::Turn;
 use crate::node::disk::Disk;
 use crate::node::message::{Kind, Message};
 use crate::node::note::{Ignored, Note};
 use crate::node::outbox::Outcome;
+use crate::node::sloppy_quorum::Slots;
 use crate::version::{Content, Dot, Siblings, VersionVector, Write};
 use alloc::sync::Arc;
 
@@ -33,7 +34,7 @@ impl Coordinator {
         let me = turn.me;
         let request = opening.request;
         opening.slots.note_fallbacks(&mut turn, request);
-        let versions = if turn.writes_need_no_copy() {
+        let versions = if turn.config.writes_need_no_copy() {
             write_alone(&mut turn, disk, &opening, draft)
         } else {
             self.write_to_own_copy(&mut turn, disk, &opening, draft)
@@ -41,7 +42,7 @@ impl Coordinator {
         let Opening { key, slots, .. } = &mut opening;
         if keeps_hints(turn.config) {
             for owner in slots.hint_unasked() {
-                disk.hints.keep(&mut turn, Some(request), *owner, key, &versions);
+                hint(&mut turn, disk, slots, owner, (request, key, &versions));
             }
         }
         let receivers = slots.asked().chain(slots.extra().map(|to| (to, None)));
@@ -174,15 +175,33 @@ impl Coordinator {
     /// At the timeout, lets a put that nobody has acknowledged succeed on this node's hint, if that counts.
     pub(super) fn count_own_hint(&mut self, turn: &mut Turn<'_>, disk: &mut Disk, request: RequestId) {
         let Some(pending) = self.pending.get_mut(&request).map(Arc::make_mut) else { return };
-        if let Work::Put(versions) = &pending.work
-            && !pending.answered
-            && pending.slots.own_hint_counts()
-            && let Some(owner) = pending.slots.stand_in(turn)
-        {
+        let Work::Put(versions) = &pending.work else { return };
+        if pending.answered || !pending.slots.own_hint_counts() {
+            return;
+        }
+        if pending.slots.succeeds_without_hint() {
+            let outcome = Outcome::Stored(versions.clone());
+            pending.answer(turn, request, outcome);
+        } else if let Some(owner) = pending.slots.stand_in(turn) {
             pending.slots.note_fallback(turn, request, turn.me, owner);
             disk.hints.keep(turn, Some(request), owner, &pending.key, versions);
             self.put_answer(turn, request, turn.me);
         }
+    }
+}
+
+/// Stores a hint for an owner that has missed a write, unless its outage is longer than the hint window.
+pub(super) fn hint(
+    turn: &mut Turn<'_>,
+    disk: &mut Disk,
+    slots: &Slots,
+    owner: NodeId,
+    (request, key, versions): (RequestId, &Key, &Siblings),
+) {
+    if slots.is_past_window(owner) {
+        turn.out.note(Note::HintWithheld { request, owner, key: key.clone() });
+    } else {
+        disk.hints.keep(turn, Some(request), owner, key, versions);
     }
 }
 

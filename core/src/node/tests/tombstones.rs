@@ -205,3 +205,24 @@ fn a_hint_that_waits_anywhere_keeps_it_from_going() {
     }
     assert_eq!(holders(&bench), [0_usize; 0], "the hint has come home, and found the tombstone");
 }
+
+#[test]
+fn cassandras_grace_period_counts_from_the_timestamp_by_each_wall_clock() {
+    let (tombstones, versions) = (Mode::Grace(Span::from_secs(10)), crate::Versions::LastWriteWins);
+    let config =
+        Config { tombstones, versions, rules: crate::RuleSet::Cassandra, r: 1, w: 1, ..Config::bare() };
+    let mut bench = Bench::new(&config);
+    deleted(&mut bench);
+    bench.pass(Span::from_secs(4));
+    bench.deliver_all();
+    let [_, restarted, ahead] = [0, 1, 2].map(|at| bench.list[at]);
+    for node in [restarted, ahead] {
+        bench.restart(node, bench.nodes[node.index()].disk().clone());
+    }
+    bench.now.wall += Span::from_secs(6);
+    bench.handle(ahead, Input::Woke);
+    bench.pass(Span::from_secs(5));
+    assert_eq!(holders(&bench), [0, 1], "the third node's clock has shown the end of the period");
+    bench.pass(Span::from_secs(1));
+    assert_eq!(holders(&bench), [0_usize; 0], "neither the late arrival nor the restart has extended it");
+}

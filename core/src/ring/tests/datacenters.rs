@@ -1,6 +1,7 @@
 //! Preference lists across datacenters.
 
 use super::*;
+use crate::RuleSet;
 use proptest::prelude::*;
 
 /// Node `i` is in the zone `zones[i]`; zone `z` belongs to datacenter `z / 3`.
@@ -57,7 +58,42 @@ fn placements() -> impl Strategy<Value = Placement> {
     prop_oneof![Just(Placement::Random), Just(Placement::Even), Just(Placement::Partitions(40))]
 }
 
+/// The replicas in one datacenter by Cassandra's `NetworkTopologyStrategy`: clockwise, the first node of each rack, and as many
+/// further nodes as there are more replicas than racks.
+fn one_per_rack_then_the_next(ring: &Ring, centre: u32, position: u64) -> BTreeSet<NodeId> {
+    let walk = walk_by_definition(ring, position);
+    let nodes: Vec<NodeId> =
+        walk.iter().map(|token| token.node).filter(|node| ring.centre(*node) == Some(centre)).collect();
+    let copies = ring.centres()[centre as usize].copies as usize;
+    let racks = nodes.iter().map(|node| ring.zone(*node)).collect::<BTreeSet<_>>().len();
+    let (mut seen, mut repeats) = (BTreeSet::new(), 0..copies.saturating_sub(racks));
+    nodes
+        .into_iter()
+        .filter(|node| seen.insert(ring.zone(*node)) || repeats.next().is_some())
+        .take(copies)
+        .collect()
+}
+
 proptest! {
+    #[test]
+    fn cassandras_rules_take_one_node_per_rack_and_then_the_next_nodes(
+        zones in proptest::collection::vec(0..6_u32, 1..20), copies in proptest::collection::vec(0..8_u32, 2), zone in 0..6_u32,
+    ) {
+        let names = names(u32::try_from(zones.len()).unwrap());
+        let members: Vec<Member<'_>> =
+            names.iter().zip(&zones).map(|((node, name), &zone)| Member { node: *node, name, zone }).collect();
+        let options = RingOptions::default().with_rules(RuleSet::Cassandra);
+        let ring = options.ring(Layout::default(), &members, &centres(&copies));
+        let wider = ring.after(&[Change::Join(Member { node: NodeId(99), name: "new", zone })]);
+        for ring in [ring, wider] {
+            for position in probes(&ring).step_by(7) {
+                let list = ring.preference_at(position, 16);
+                let expected = (0..2).flat_map(|centre| one_per_rack_then_the_next(&ring, centre, position));
+                prop_assert_eq!(list.into_iter().collect::<BTreeSet<_>>(), expected.collect());
+            }
+        }
+    }
+
     #[test]
     fn each_datacenter_has_its_copies_whoever_joins_and_leaves(
         placement in placements(), zones in proptest::collection::vec(0..9_u32, 1..14),

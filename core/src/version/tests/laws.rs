@@ -1,8 +1,10 @@
 //! The algebra: version vectors are a lattice of sets, and so are siblings.
 
 use super::model::{Model, steps};
+use crate::config::{Config, RuleSet, Versions};
 use crate::id::{Actor, NodeId, Value};
-use crate::version::{Content, Dot, Siblings, VersionVector};
+use crate::time::Time;
+use crate::version::{Content, Dot, Rules, Siblings, VersionVector, Write};
 use alloc::vec::Vec;
 use proptest::prelude::*;
 use proptest::sample::Index;
@@ -29,7 +31,39 @@ fn merged(a: &Siblings, b: &Siblings) -> Siblings {
     all
 }
 
+/// A write under last-write-wins. Timestamps and contents are so few that they often tie; the empty text stands for a delete.
+fn stamped_write() -> impl Strategy<Value = (u64, &'static str, Dot, VersionVector)> {
+    (0..2u64, prop::sample::select(&["", "apple", "pear", "é"][..]), dot(), vector())
+}
+
 proptest! {
+    #[test]
+    fn ties_by_content_keep_merging_associative_commutative_and_idempotent(
+        writes in [stamped_write(), stamped_write(), stamped_write()],
+    ) {
+        let rules = Rules::of(&Config { versions: Versions::LastWriteWins, rules: RuleSet::Cassandra, ..Config::bare() });
+        let [a, b, c] = writes.clone().map(|(wall, text, dot, seen)| {
+            let content = if text.is_empty() { Content::Tombstone } else { Content::Value(Value::new(text)) };
+            let mut alone = Siblings::new();
+            rules.put(&mut alone, Write { wall: Time::from_micros(wall), ..dot.into() }, &seen, content);
+            alone
+        });
+        let merged = |one: &Siblings, other: &Siblings| {
+            let mut all = one.clone();
+            rules.merge(&mut all, other);
+            all
+        };
+        let all = merged(&a, &merged(&b, &c));
+        let winner = writes.iter().map(|(wall, text, ..)| (wall, text.is_empty(), text.as_bytes())).max();
+        prop_assert_eq!(all.values().next().map_or(&[][..], |value| value.as_str().as_bytes()), winner.unwrap().2);
+        // Nodes never repeat a dot, and the versions of two writes with one dot may differ in their contexts.
+        if writes[0].2 != writes[1].2 && writes[1].2 != writes[2].2 && writes[0].2 != writes[2].2 {
+            prop_assert_eq!(all, merged(&merged(&a, &b), &c));
+            prop_assert_eq!(merged(&a, &b), merged(&b, &a));
+        }
+        prop_assert_eq!(merged(&a, &a), a);
+    }
+
     #[test]
     fn joining_vectors_is_associative_commutative_and_idempotent(a in vector(), b in vector(), c in vector()) {
         prop_assert_eq!(joined(&a, &joined(&b, &c)), joined(&joined(&a, &b), &c));

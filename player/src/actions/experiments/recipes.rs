@@ -3,6 +3,7 @@
 use super::rehearsal::Rehearsal;
 use crate::run::CLIENT;
 use ringside_core::{Detector, Key, Message, NodeId, Note, RequestId, Span, Time};
+use ringside_sim::warnings::IncompleteRepair;
 use ringside_sim::{Act, Deed, MessageId, NodeSnapshot, NodeState, Snapshot, What};
 
 /// Keys that a stale replica may miss besides the visitor's own.
@@ -163,6 +164,12 @@ pub(super) fn repair(rehearsal: &mut Rehearsal, key: &Key) -> Result<(), String>
     let snapshot = rehearsal.snapshot();
     let group = connected_replicas(&snapshot, key);
     let [via, ref peers @ ..] = group[..] else { return Err(needs_two(&snapshot, "A repair")) };
+    // Where every repair would fail for want of a node, that is what the experiment shows.
+    let is_blocked = |node: &NodeId| IncompleteRepair::blocked(rehearsal.setup(), &snapshot, *node).is_some();
+    if group[..peers.len()].iter().all(is_blocked) {
+        miss_writes(rehearsal, key, via, peers[peers.len() - 1], 1)?;
+        return rehearsal.act(Act::Repair(via));
+    }
     // Periodic anti-entropy may repair the stale replica first, so retry with another replica or a later start. The coordinator's hint may
     // too, so retry with its replays dropped for four timeouts: the next replay is then another four timeouts away.
     for (later, timeouts) in [(false, 1), (false, 4), (true, 1)] {

@@ -3,7 +3,7 @@
 use super::{Sentence, settings};
 use crate::View;
 use crate::facts::sites::{self, Grouped};
-use crate::narration::text;
+use crate::narration::{shortfalls, text};
 use ringside_core::{NodeId, Note, Span};
 use ringside_sim::faults::Fault;
 use ringside_sim::{
@@ -211,6 +211,9 @@ fn drift(view: &View<'_>, node: NodeId, millionths: i32) -> Sentence {
 }
 
 fn repair(view: &View<'_>, node: NodeId) -> Sentence {
+    if let Some(sentence) = shortfalls::of_blocked_repair(view, node) {
+        return sentence;
+    }
     let begins = |note: &Note| matches!(note, Note::ExchangeBegins { .. });
     if view.trace().event(view.position).is_some_and(|event| !event.notes.iter().any(begins)) {
         let why = if view.runs(node) {

@@ -23,6 +23,13 @@ pub(super) fn due(view: &View<'_>, event: &Event, node: NodeId) -> Sentence {
     }
 }
 
+pub(super) fn second_pass(view: &View<'_>, node: NodeId) -> Sentence {
+    Sentence::new(
+        format!("{} begins the second pass of its repair.", view.name(node)),
+        "Its data has changed during the first, so it compares with each peer again.",
+    )
+}
+
 pub(super) fn delivered(
     view: &View<'_>,
     event: &Event,

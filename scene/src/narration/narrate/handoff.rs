@@ -2,7 +2,7 @@
 
 use super::{Sentence, count, requests};
 use crate::View;
-use crate::narration::text;
+use crate::narration::{text, wording};
 use ringside_core::{Key, NodeId, Note, RequestId, Siblings};
 use ringside_sim::{Event, MessageRecord};
 
@@ -27,8 +27,8 @@ pub(super) fn half_timeout(view: &View<'_>, event: &Event, node: NodeId, request
     Sentence::new(lead, rest).and(&result.unwrap_or_default())
 }
 
-/// A sentence on the hints that the coordinator `node` stored in this event for replicas without a fallback; empty if there are
-/// none.
+/// Sentences on the hints that the coordinator `node` stored or withheld in this event, for replicas without a fallback; empty if
+/// there are none.
 pub(super) fn kept_by_coordinator(view: &View<'_>, event: &Event, node: NodeId, of: RequestId) -> String {
     let has_fallback = |replica: NodeId| {
         event.notes.iter().any(|note| {
@@ -40,12 +40,14 @@ pub(super) fn kept_by_coordinator(view: &View<'_>, event: &Event, node: NodeId, 
         (*request == Some(of) && !has_fallback(*owner)).then_some(*owner)
     });
     let owners: Vec<NodeId> = owners.collect();
-    if owners.is_empty() {
-        return String::new();
-    }
-    let name = view.name(node);
-    let owners = text::nodes(view, &owners);
-    format!("{name} itself stores a hint for {owners}, which does not count as an ack.")
+    let stored = (!owners.is_empty()).then(|| {
+        let owners = text::nodes(view, &owners);
+        format!("{} itself stores a hint for {owners}, which does not count as an ack.", view.name(node))
+    });
+    let withholds = |note: &Note| matches!(note, Note::HintWithheld { request, .. } if *request == of);
+    let write = view.trace().op(of).filter(|_| event.notes.iter().any(withholds));
+    let withheld = write.map(|write| wording::withheld_hints(view, write));
+    stored.into_iter().chain(withheld).collect::<Vec<String>>().join(" ")
 }
 
 /// Narrates how the fallback `to` stores a write as a hint for its owner; `None` if this event stored no hint for a request.
@@ -115,7 +117,7 @@ pub(super) fn sends(view: &View<'_>, event: &Event, node: NodeId, owner: NodeId)
     Sentence { lead: words, rest: String::new() }
 }
 
-/// Narrates the timer that fires when a hint has been kept for the whole hint window.
+/// Narrates the timer that fires when a hint has reached the end of its lifetime.
 pub(super) fn expires(view: &View<'_>, event: &Event, node: NodeId) -> Sentence {
     let words = changes(view, event, node);
     if words.is_empty() {

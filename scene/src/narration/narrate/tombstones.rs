@@ -4,7 +4,7 @@ use super::Sentence;
 use crate::View;
 use crate::narration::text;
 use ringside_core::node::tombstones::Tombstone;
-use ringside_core::{Key, NodeId, Note};
+use ringside_core::{Key, NodeId, Note, Tombstones};
 use ringside_sim::Event;
 
 /// Narrates a node's collection timer: the node purges the tombstones that are due, or asks the other members whether it may.
@@ -25,6 +25,10 @@ pub(super) fn due(view: &View<'_>, event: &Event, node: NodeId) -> Sentence {
                 text::typed(key.as_str())
             ),
             "That requires every owner to have this exact tombstone, and no node to hold a hint for the key.",
+        ),
+        None if matches!(view.snapshot.config.tombstones, Tombstones::Grace(_)) => Sentence::new(
+            format!("{name} keeps its tombstones."),
+            "By its clock, their grace period has not ended.",
         ),
         None if event.sent.is_empty() => Sentence::new(
             format!("{name} cannot ask about its tombstones at the moment."),

@@ -92,7 +92,11 @@ fn quorum_met(view: &View<'_>, op: &Op, progress: &Progress) -> String {
     let needs = answers(op, progress.need);
     let responders = responders(view, op, progress);
     let had = if progress.need == 1 { ", and had it from " } else { ", and had them from " };
-    let needed = format!("{name} decided, as the coordinator. It needed {needs}{had}{responders}.");
+    let needed = if op.is_acknowledged_by_nobody() {
+        format!("{name} had no ack by its timeout, and acknowledged the write all the same.")
+    } else {
+        format!("{name} decided, as the coordinator. It needed {needs}{had}{responders}.")
+    };
     format!("{}: {needed}", setting(view, op, progress.need))
 }
 
@@ -174,7 +178,8 @@ fn result_of_get(view: &View<'_>, progress: &Progress, returned: &Siblings) -> S
     let from: Vec<NodeId> = progress.slots.iter().filter(held).map(Slot::answerer).collect();
     let values = text::values(view, returned);
     match (from.len(), returned.versions().len()) {
-        (_, 0) | (0, _) => "None of the nodes that answered held anything for the key.".to_owned(),
+        (_, 0) => "None of the nodes that answered held anything for the key.".to_owned(),
+        (0, _) => format!("The answers that counted were empty, but one that did not count had {values}."),
         (1, 1) => format!("{} held {values}: that is the answer.", text::nodes(view, &from)),
         (_, 1) if view.snapshot.config.versions == Versions::LastWriteWins => {
             format!("Of the versions that {} held, {values} wins by its timestamp.", text::nodes(view, &from))

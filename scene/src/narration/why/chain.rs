@@ -5,7 +5,9 @@ use super::{aside, at, held_since, latest_action};
 use crate::View;
 use crate::facts::is_manual;
 use crate::narration::text;
+use ringside_core::node::hints::HintWindow;
 use ringside_core::{NodeId, RequestId, Wake};
+use ringside_sim::vocabulary::lasting;
 use ringside_sim::{Act, Loss, MessageId, MessageRecord, What};
 
 /// The most causes that are narrated before the event itself; earlier ones are left out.
@@ -103,8 +105,15 @@ fn woke(view: &View<'_>, node: NodeId, wake: Wake, sentences: &mut Vec<String>) 
             let owner = view.name(owner);
             (format!("{name} keeps a hint for {owner}, and considers {owner} up."), None)
         }
+        Wake::SecondPass => (format!("The first pass of {name}’s repair had ended."), None),
         Wake::HintExpiry => {
-            (format!("A hint expires after {}.", ringside_sim::vocabulary::lasting(config.hint_window)), None)
+            let lifetime = lasting(config.hint_lifetime()?);
+            match HintWindow::of(config) {
+                HintWindow::Age => (format!("A hint expires after {lifetime}."), None),
+                HintWindow::Outage => {
+                    (format!("A hint expires with the grace period, after {lifetime}."), None)
+                }
+            }
         }
         Wake::Silence => (format!("The failure detector: {}.", config.failure_detector), None),
         Wake::Unanswered(by) => {

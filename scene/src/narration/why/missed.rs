@@ -28,6 +28,8 @@ pub(super) fn of<'a>(view: &View<'a>, get: &'a Op, read: &Progress) -> Vec<Strin
     let mut sentences = vec![whereabouts(view, write, get, &holders)];
     let lacking = read.counted().into_iter().filter(|node| !holders.contains(node));
     sentences.extend(lacking.filter_map(|node| why_lacking(view, write, node, get.start_at)));
+    let is_counted = |(owner, _): &(NodeId, u64)| read.counted().contains(owner);
+    sentences.extend(write.unhinted.iter().any(is_counted).then(|| wording::withheld_hints(view, write)));
     sentences.extend(why_uncounted(view, get, read, &holders));
     match view.recording.staleness(write, get) {
         Some(cause @ (Staleness::Outranked { .. } | Staleness::Merged | Staleness::Resurrected { .. })) => {

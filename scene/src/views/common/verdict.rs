@@ -66,6 +66,7 @@ fn heading(view: &View<'_>, op: &Op, part: &Part<'_>) -> Vec<String> {
         (None, None) if progress.as_ref().is_some_and(|progress| progress.crashed) => {
             said(&["The coordinator crashed", "coordinator down", "down"])
         }
+        (None, Some(_)) if op.is_acknowledged_by_nobody() => said(&["Not stored"]),
         (None, Some(end)) if let Some(count) = siblings(op, end) => {
             vec![view.say_number("{n} siblings", count)]
         }
@@ -92,7 +93,11 @@ fn cause_if_any(view: &View<'_>) -> Option<String> {
         Some(Flaw::MissedTombstone) => Some("its answer is the expected one".to_owned()),
         Some(Flaw::Older) => Some("it missed a write that the last get saw".to_owned()),
         None if op.kind.is_write() => {
-            let discard = *discards(view, op).first()?;
+            let Some(&discard) = discards(view, op).first() else {
+                let owners =
+                    text::few(view, &Some(op.unhinted_by(view.position)).filter(|it| !it.is_empty())?);
+                return Some(view.say("no hint for {nodes}: past the hint window", &[&owners]));
+            };
             let own = text::written(view.trace(), op);
             Some(format!("{} discarded {own}: {}", view.name(discard.node), discard.defeat.words()))
         }

@@ -104,7 +104,7 @@ pub(super) fn missed_peers(view: &View<'_>, exchange: &Exchange) -> Option<[Stri
         few(view, &peers),
         counted(peers.len(), "node"),
     ];
-    Some(forms.map(|peers| shortfalls::of_repair(&repair, &peers)))
+    Some(forms.map(|peers| shortfalls::of_repair(view, &repair, &peers)))
 }
 
 impl Picture<'_> {

@@ -150,8 +150,8 @@ fn remove_repeated_timestamps(arrows: &mut [Arrow<'_>]) {
     }
 }
 
-/// The label for the event at a trace position, if that event wipes a disk, restores an old snapshot, expires hints or collects the
-/// tombstone of the view's key.
+/// The label for the event at a trace position, if that event wipes a disk, restores an old snapshot, expires hints, collects the
+/// tombstone of the view's key, or is a repair that does not run.
 pub(super) fn loss<'a>(view: &View<'a>, position: u64) -> Option<Arrow<'a>> {
     let event = view.trace().event(position)?;
     let expired = event.notes.iter().filter(|note| matches!(note, Note::HintExpired { .. })).count();
@@ -159,6 +159,10 @@ pub(super) fn loss<'a>(view: &View<'a>, position: u64) -> Option<Arrow<'a>> {
         (node, view.word("disk wiped"))
     } else if let Some(&Act::RestartOld(node)) = event.act() {
         (node, view.word("old snapshot restored"))
+    } else if let Some(&Act::Repair(node)) = event.act()
+        && event.sent.is_empty()
+    {
+        (node, view.word("repair did not run"))
     } else if let What::Woke(node, _) = event.what
         && expired > 0
     {
@@ -433,6 +437,11 @@ impl<'v, 'a> Labeller<'v, 'a> {
                 view.count(together.len(), label::HINTS)
             };
             arrows.push(at(coordinator, together[0].1, Label::words(words, Tone::Mechanism)));
+        }
+        for together in op.unhinted.chunk_by(|one, next| one.1 == next.1) {
+            let owners: Vec<NodeId> = together.iter().map(|(owner, _)| *owner).collect();
+            let words = view.say("no hint for {nodes}", &[&text::few(view, &owners)]);
+            arrows.push(at(coordinator, together[0].1, Label::words(words, Tone::Stale)));
         }
         let discards = if view.selection.quiz { Vec::new() } else { discards(view.recording, op) };
         let is_lost = || {

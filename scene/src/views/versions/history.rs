@@ -93,7 +93,7 @@ impl Write<'_> {
     fn fate_in_words(&self) -> String {
         let words = match self.fate {
             Fate::Current => "current",
-            Fate::Won(Defeat::Tie) => "current, won a tie of timestamps by its coordinator",
+            Fate::Won(Defeat::Tie) => "current, won a tie of timestamps",
             Fate::Won(_) => "current, won by its timestamp",
             Fate::FalseSibling => "superseded, but still a sibling, as the replicas cannot tell",
             Fate::Resurrected => "current, although it was deleted",

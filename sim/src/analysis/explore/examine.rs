@@ -11,7 +11,7 @@ use crate::model::scenario::ScenarioFile;
 use crate::recording::Recording;
 use crate::support::rng::{Purpose, Rng};
 use crate::world::World;
-use ringside_core::{Span, Wake};
+use ringside_core::{Note, Span, Wake};
 use std::any::Any;
 use std::collections::BTreeMap;
 use std::fmt;
@@ -181,6 +181,9 @@ fn repeats_and_seeks(recording: &Recording) -> Option<Break> {
 fn hits(recording: &Recording) -> BTreeMap<&'static str, u64> {
     let mut hits = BTreeMap::new();
     for event in recording.trace().events() {
+        if event.notes.iter().any(|note| matches!(note, Note::HintWithheld { .. })) {
+            *hits.entry("write past the hint window").or_default() += 1;
+        }
         let name = match &event.what {
             What::Act { act, .. } => act.name(),
             What::Lost(_, loss) => lost(*loss),
@@ -189,6 +192,7 @@ fn hits(recording: &Recording) -> BTreeMap<&'static str, u64> {
             What::Asked(..) => "request of a workload",
             What::Waits(_) => "waited for a paused node",
             What::Woke(_, Wake::SlowRead(_)) => "speculative retry",
+            What::Woke(_, Wake::SecondPass) => "second pass of a repair",
             What::Delivered(_) | What::Woke(..) | What::Took(..) => continue,
         };
         *hits.entry(name).or_default() += 1;

@@ -4,7 +4,9 @@ use super::exchanges::{self, Links};
 use super::fault::{DAY, longest_wait};
 use super::{Fault, Guarantee, Risk, Settings, Threat};
 use crate::model::claim::Claim;
-use ringside_core::{Config, Counters, PendingAcks, ReadRepair, StreamFrom, Tombstones, Versions};
+use ringside_core::{
+    Config, Counters, Level, PendingAcks, ReadRepair, Span, StreamFrom, Tombstones, Versions,
+};
 
 /// The class of a threat that needs no fault.
 const ANY_TIME: Option<Fault> = Some(Fault::Timing);
@@ -230,7 +232,12 @@ impl Row<'_> {
     fn copies_survive(&mut self) {
         let disks = self.disks(self.settings.acknowledged_copies());
         if self.settings.has_fallbacks() || self.settings.hints_acknowledge() {
-            self.add(Threat::ExpiredHint, self.hint_expiry());
+            self.add_period(Threat::ExpiredHint, Config::hint_lifetime);
+        }
+        if self.settings.hints_acknowledge() {
+            self.add_period(Threat::WithheldHint, |config| {
+                config.withholds_late_hints(Level::Any).then_some(config.hint_window)
+            });
         }
         if self.moves_unsafely() {
             self.add(Threat::RingChange, NOT_TRIED);
@@ -378,23 +385,29 @@ impl Row<'_> {
         }
     }
 
-    /// The mildest fault class that can make a hint expire.
-    fn hint_expiry(&self) -> Option<Fault> {
+    /// Adds a threat that occurs once a hint has waited for a `period`, unless no configuration has such a period.
+    fn add_period(&mut self, threat: Threat, period: fn(&Config) -> Option<Span>) {
         /// Slow messages can delay a hint for a few timeouts or gossip rounds, but not for this many.
         const ROUNDS: u64 = 100;
         let settings = self.settings;
         let is_short = |config: &Config| {
-            config.hint_window < config.timeout.max(config.gossip.unwrap_or_default()).times(ROUNDS)
+            let round = config.timeout.max(config.gossip.unwrap_or_default());
+            period(config).is_some_and(|period| period < round.times(ROUNDS))
         };
-        let is_searched = |config: &Config| config.hint_window <= longest_wait(settings.setup, config);
-        if settings.ever(is_short) {
+        let is_searched = |config: &Config| {
+            period(config).is_some_and(|period| period <= longest_wait(settings.setup, config))
+        };
+        let fault = if settings.ever(is_short) {
             ANY_TIME
         } else if self.property == Claim::NoResurrection && !settings.ever(is_searched) {
-            // Only `no-resurrection` assumes that a hint window beyond the search's longest wait never ends. For
-            // `no-lost-writes`, that would assume away the very loss in question.
+            // Only `no-resurrection` assumes that a period beyond the search's longest wait never ends. For `no-lost-writes`,
+            // that would assume away the very loss in question.
             NOT_TRIED
         } else {
             self.lost_message()
+        };
+        if settings.ever(|config| period(config).is_some()) {
+            self.add(threat, fault);
         }
     }
 

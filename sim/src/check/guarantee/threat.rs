@@ -68,6 +68,8 @@ pub enum Threat {
     MergedCopies,
     /// A client that should stay in its datacenter sends requests for a key through two.
     MovedClient,
+    /// At the level `any`, a put is acknowledged without a hint, since the outage of its replicas is longer than the hint window.
+    WithheldHint,
 }
 
 impl Threat {
@@ -102,6 +104,7 @@ impl Threat {
             Self::MergedCopies => "a leave puts two copies on one disk that is then lost",
             Self::MovedClient => "a client changes its datacenter",
             Self::ExpiredHint => "a hint expires",
+            Self::WithheldHint => "an outage outlasts the hint window",
             Self::CollectedTombstone => "a tombstone is collected",
             Self::RingChange => "the ring changes",
             Self::NoAntiEntropy => "a replica misses a write",
@@ -151,6 +154,7 @@ impl Threat {
             }
             Self::MovedClient => "a local level covers only the requests of one datacenter",
             Self::ExpiredHint => "hints count towards W, and they expire",
+            Self::WithheldHint => "at W = any, a put after the hint window is acknowledged without a hint",
             Self::CollectedTombstone => "deleted data can come back once its tombstone is collected",
             Self::RingChange => "ranges can move to other replicas",
             Self::NoAntiEntropy => {

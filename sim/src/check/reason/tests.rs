@@ -147,6 +147,7 @@ impl Facts<'_> {
                         }),
                     }
             }
+            Staleness::NoHint => acks.is_empty(),
             Staleness::HintAck { holder, owner } => acks == [holder] && self.stood_in(write, holder, owner),
             Staleness::Fallback { request, fallback, owner } => {
                 let is_shared_owner = |node: &NodeId| {

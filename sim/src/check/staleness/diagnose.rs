@@ -38,6 +38,7 @@ pub(in crate::check) fn of_acknowledged<'a>(
         return None;
     }
     not_kept(history, &write, get)
+        .or_else(|| write.op.is_acknowledged_by_nobody().then_some(Staleness::NoHint))
         .or_else(|| hint_ack(history, &write))
         .or_else(|| fallback_in_shared_slot(&write, get))
         .or_else(|| no_overlap(history, &write, get))

@@ -2,7 +2,7 @@
 
 use super::{EndedRequest, lost_at};
 use crate::check::history::History;
-use crate::check::words::{name, quoted, were};
+use crate::check::words::{name, quoted, were, without_hint};
 use crate::history::staleness::{Removal, Staleness};
 use crate::history::trace::Op;
 use crate::model::act::Act;
@@ -31,6 +31,7 @@ impl Staleness {
                     node_name(owner)
                 )
             }
+            Self::NoHint => without_hint(write),
             Self::Fallback { request, fallback, owner } => format!(
                 "the sloppy quorum of {} counted {}, a fallback for {}",
                 history.trace.op(request)?.id,

@@ -303,7 +303,7 @@ fn under_last_write_wins_data_comes_back_also_after_a_delete_without_a_get() {
 #[test]
 fn a_hint_that_meets_a_tombstone_brings_nothing_back() {
     // A collects its tombstone. C gets its own late, and still has it when the hint of the put arrives.
-    let text = "cluster = { preset = 'cassandra', nodes = 3, gossip = 'off', gc_grace_seconds = 10 }
+    let text = "cluster = { preset = 'cassandra', rules = 'dynamo', nodes = 3, gossip = 'off', gc_grace_seconds = 10 }
         step = [{ at = '1ms', hold = { kind = 'hint' } }, { at = '2ms', drop = { kind = 'write', to = 'C' } },
             { at = '3ms', put = { key = 'k', value = 'v', via = 'A', client = 'alice' } },
             { at = '4s', delete = { key = 'k', via = 'A', client = 'bob' } }, { at = '9s', crash = 'C' }, { at = '10s', restart = 'C' },

@@ -1,8 +1,9 @@
-//! Repairs that did not run, or that missed a peer. An exchange has no timeout and no retry, so no node reports that.
+//! Repairs that did not run, failed, or missed a peer. An exchange has no timeout and no retry, so no node reports that.
 
 use crate::check::words::nodes;
+use crate::history::peers::unreachable_peers;
 use crate::history::snapshot::{NodeState, Snapshot};
-use crate::history::trace::{Event, Loss, Trace};
+use crate::history::trace::{Event, Loss, Trace, What};
 use crate::model::act::Act;
 use crate::model::references::MessageId;
 use crate::model::setup::Setup;
@@ -10,7 +11,7 @@ use crate::recording::{Cursor, Recording};
 use crate::support::lists::list;
 use crate::support::plural::count;
 use ringside_core::node::note::Ignored;
-use ringside_core::{Kind, NodeId, Note};
+use ringside_core::{Kind, NodeId, Note, Wake};
 use std::collections::BTreeMap;
 
 /// The most repairs that get a warning of their own; the rest are counted.
@@ -39,18 +40,46 @@ enum Cause {
 }
 
 impl IncompleteRepair {
-    /// The repair that began with the event at position `began`, if it has missed a peer by the snapshot. An exchange that is
-    /// merely in flight has not missed its peer.
+    /// The repair, or its second pass, that began with the event at position `began`, if it has missed a peer by the snapshot. An
+    /// exchange that is merely in flight has not missed its peer.
     #[must_use]
-    pub fn of(trace: &Trace, began: u64, snapshot: &Snapshot) -> Option<Self> {
+    pub fn of(recording: &Recording, began: u64, snapshot: &Snapshot) -> Option<Self> {
+        let trace = recording.trace();
         let event = trace.event(began).filter(|_| began <= snapshot.position)?;
-        let Some(&Act::Repair(node)) = event.act() else { return None };
+        let node = repairing_node(event)?;
         let exchanges = Exchanges { trace, snapshot, node };
+        let mut failures: Vec<(NodeId, Cause)> = exchanges.failures(event).collect();
+        if failures.is_empty() && recording.setup().repairs_all_replicas() && event.act().is_some() {
+            let cause = exchanges.stop_before_second_pass(began, event)?;
+            failures.extend(peers(event).map(|peer| (peer, cause)));
+        }
+        Self::missing(node, failures)
+    }
+
+    /// The repair of `node` at the moment of a snapshot, if it fails at once because it needs a peer that it cannot reach.
+    #[must_use]
+    pub fn blocked(setup: &Setup, snapshot: &Snapshot, node: NodeId) -> Option<Self> {
+        let with_cause = |peer: NodeId| match &snapshot.nodes[peer.index()] {
+            it if it.state == NodeState::Paused => (peer, Cause::PeerPaused),
+            it if it.runs() => (peer, Cause::Cut),
+            _ => (peer, Cause::PeerDown),
+        };
+        let peers = setup.repairs_all_replicas().then(|| unreachable_peers(snapshot, node))?;
+        Self::missing(node, peers.into_iter().map(with_cause).collect())
+    }
+
+    fn missing(node: NodeId, failures: Vec<(NodeId, Cause)>) -> Option<Self> {
         let mut missed: BTreeMap<Cause, Vec<NodeId>> = BTreeMap::new();
-        for (peer, cause) in exchanges.failures(event) {
+        for (peer, cause) in failures {
             missed.entry(cause).or_default().push(peer);
         }
         (!missed.is_empty()).then_some(Self { node, missed })
+    }
+
+    /// Whether it cannot end any more, and so has failed where a repair [must cover all replicas](Setup::repairs_all_replicas).
+    #[must_use]
+    pub fn has_failed(&self, setup: &Setup) -> bool {
+        setup.repairs_all_replicas() && self.awaited().len() < self.peers().len()
     }
 
     /// The peers that were missed.
@@ -85,6 +114,22 @@ impl IncompleteRepair {
     }
 }
 
+/// The node that begins a repair, or its second pass, in this event.
+fn repairing_node(event: &Event) -> Option<NodeId> {
+    if let What::Woke(node, Wake::SecondPass) = &event.what {
+        return Some(*node);
+    }
+    if let Act::Repair(node) = event.act()? { Some(*node) } else { None }
+}
+
+/// The peers with which an event begins exchanges.
+fn peers(event: &Event) -> impl Iterator<Item = NodeId> {
+    event
+        .notes
+        .iter()
+        .filter_map(|note| if let Note::ExchangeBegins { with, .. } = note { Some(*with) } else { None })
+}
+
 /// Follows the messages of one node's repair, up to a snapshot.
 struct Exchanges<'a> {
     trace: &'a Trace,
@@ -105,6 +150,30 @@ impl Exchanges<'_> {
             let mut copies = event.sent.iter().filter(|copy| self.trace.message(**copy).copy_of == Some(*id));
             copies.all(|copy| self.failure(*copy).is_some()).then_some((message.envelope.to, cause))
         })
+    }
+
+    /// How the repairing node has stopped during a first pass that lost no message, and so makes no second one.
+    fn stop_before_second_pass(&self, began: u64, event: &Event) -> Option<Cause> {
+        let during = began..=self.end(event).min(self.snapshot.position);
+        let is_paused = self.snapshot.nodes[self.node.index()].state == NodeState::Paused;
+        let acts = self.trace.acts().filter(|(position, _)| during.contains(position));
+        let causes = acts.filter_map(|(_, event)| match event.act()? {
+            act if act.stops() == Some(self.node) => Some(Cause::OwnCrash),
+            act => (is_paused && *act == Act::Pause(self.node)).then_some(Cause::OwnPause),
+        });
+        causes.min()
+    }
+
+    /// The position at which the last message that follows from an event arrives; `u64::MAX` if that is not known yet.
+    fn end(&self, event: &Event) -> u64 {
+        let messages = event.sent.iter().map(|id| self.trace.message(*id));
+        let ends =
+            messages.filter(|message| message.envelope.message.kind() == Kind::Merkle).map(|message| {
+                let Some(fate) = message.fate else { return u64::MAX };
+                let arrival = self.trace.event(fate.position).filter(|_| fate.lost.is_none());
+                arrival.map_or(0, |event| self.end(event)).max(fate.position)
+            });
+        ends.max().unwrap_or(0)
     }
 
     /// Why this message, or one that follows from it, has not been processed.
@@ -136,29 +205,40 @@ impl Exchanges<'_> {
     }
 }
 
+/// The positions at which repairs and their second passes begin, up to `until`.
+fn beginnings(recording: &Recording, until: u64) -> impl Iterator<Item = (u64, &Event, NodeId)> {
+    let trace = recording.trace();
+    let first = trace.acts().find(|(_, event)| repairing_node(event).is_some());
+    let positions = first.into_iter().flat_map(move |(first, _)| first..=until);
+    positions.filter_map(|position| {
+        let event = trace.event(position)?;
+        Some((position, event, repairing_node(event)?))
+    })
+}
+
 pub(super) fn warnings(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
     let setup = recording.setup();
     let mut cursor = Cursor::default();
-    let acts = recording.trace().acts().take_while(|(position, _)| *position <= snapshot.position);
-    let mut all = acts.filter_map(|(began, event)| {
-        let Some(&Act::Repair(node)) = event.act() else { return None };
+    let describe = |repair: &IncompleteRepair| repair.describe(setup, &|peers| nodes(setup, peers));
+    let mut all = beginnings(recording, snapshot.position).filter_map(|(began, event, node)| {
         let name = setup.name(node);
-        let outcome = if event.notes.iter().any(|note| matches!(note, Note::ExchangeBegins { .. })) {
-            let repair = IncompleteRepair::of(recording.trace(), began, snapshot)?;
-            let peers = repair.describe(setup, &|peers| nodes(setup, peers));
-            format!("missed {peers}, so replicas may still differ")
+        let outcome = if peers(event).next().is_some() {
+            let repair = IncompleteRepair::of(recording, began, snapshot)?;
+            let failed = if repair.has_failed(setup) { "failed: it " } else { "" };
+            format!("{failed}missed {}, so replicas may still differ", describe(&repair))
         } else {
             let then = recording.snapshot_from(&mut cursor, began);
-            let why = match then.nodes[node.index()].state {
-                NodeState::Down => "was down",
-                NodeState::Paused => "was paused",
-                NodeState::Up | NodeState::Joining | NodeState::Leaving | NodeState::Left => {
-                    "shared no range with another node"
+            match (IncompleteRepair::blocked(setup, &then, node), then.nodes[node.index()].state) {
+                (Some(repair), _) => format!("failed, and changed nothing: it needs {}", describe(&repair)),
+                (None, NodeState::Down) => format!("did not run: {name} was down"),
+                (None, NodeState::Paused) => format!("did not run: {name} was paused"),
+                (None, NodeState::Up | NodeState::Joining | NodeState::Leaving | NodeState::Left) => {
+                    format!("did not run: {name} shared no range with another node")
                 }
-            };
-            format!("did not run: {name} {why}")
+            }
         };
-        Some(format!("The repair of {name} at {} {outcome}.", event.at))
+        let pass = if event.act().is_some() { "repair" } else { "second pass of the repair" };
+        Some(format!("The {pass} of {name} at {} {outcome}.", event.at))
     });
     let mut named: Vec<String> = all.by_ref().take(NAMED).collect();
     let more = all.count();

@@ -31,7 +31,7 @@ pub enum HintFact {
     Delivered,
     /// Hints for the key's current owners superseded it.
     PassedOn,
-    /// The hint window ended before the hint was delivered.
+    /// Its lifetime ended before the hint was delivered.
     Expired,
     /// It was lost with the holder's disk, or in a crash before it was synced.
     Lost,

@@ -5,7 +5,8 @@ use crate::history::causality::{WriteId, Writes};
 use crate::model::references::{Hinted, MessageId, OpOutcome};
 use crate::model::setup::Setup;
 use crate::support::clock::Timestamp;
-use ringside_core::{Context, Dot, Key, Level, NodeId, RequestId, Siblings, Time, Value};
+use ringside_core::version::Ties;
+use ringside_core::{Content, Context, Dot, Key, Level, NodeId, RequestId, Siblings, Time, Value};
 use smallvec::SmallVec;
 use std::sync::Arc;
 
@@ -51,6 +52,8 @@ pub struct Op {
     pub sent: SmallVec<MessageId, 6>,
     /// The hints that were stored for it, each with the position at which it was stored.
     pub hinted: Box<[(Hinted, u64)]>,
+    /// The replicas that got no hint for it since their outage was longer than the hint window, each with the position of that decision.
+    pub unhinted: Box<[(NodeId, u64)]>,
     /// How it ended; `None` while it is pending.
     pub end: Option<OpEnd>,
 }
@@ -130,10 +133,26 @@ impl Op {
         matches!(self.origin, Origin::Workload)
     }
 
-    /// The timestamp and the dot of a write under last-write-wins. Of two writes, the one with the higher pair wins, as in
-    /// `core/src/version/last_write_wins.rs`.
-    pub(crate) fn rank(&self) -> Option<(Timestamp, Dot)> {
-        Some((self.stamp.as_ref()?.timestamp, self.dot?.0))
+    /// The rank of a write under last-write-wins. Of two writes, the higher one wins, as in `core/src/version/last_write_wins.rs`.
+    pub(crate) fn rank(&self, ties: Ties) -> Option<(Timestamp, Option<Content>, Dot)> {
+        let content = (ties == Ties::ByContent).then(|| match &self.kind {
+            OpKind::Put(value) => Content::Value(value.clone()),
+            OpKind::Delete | OpKind::Get => Content::Tombstone,
+        });
+        Some((self.stamp.as_ref()?.timestamp, content, self.dot?.0))
+    }
+
+    /// The [`unhinted`](Self::unhinted) replicas as of a position.
+    #[must_use]
+    pub fn unhinted_by(&self, position: u64) -> Vec<NodeId> {
+        self.unhinted.iter().filter(|(_, since)| *since <= position).map(|(owner, _)| *owner).collect()
+    }
+
+    /// Whether it is a write at the level `any` that was acknowledged although no node had answered, or stored a hint.
+    #[must_use]
+    pub fn is_acknowledged_by_nobody(&self) -> bool {
+        let is_unbacked = |end: &OpEnd| end.outcome == OpOutcome::Ok && end.replies.is_empty();
+        !self.unhinted.is_empty() && self.end.as_ref().is_some_and(is_unbacked)
     }
 
     /// Why it did not succeed; `None` if it did, or has not ended.

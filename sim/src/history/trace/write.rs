@@ -92,6 +92,7 @@ impl Trace {
             own: None,
             sent: SmallVec::new(),
             hinted: Box::default(),
+            unhinted: Box::default(),
             end: None,
         });
     }
@@ -139,16 +140,16 @@ impl Trace {
             }
             Note::HintStored { request, owner, key, superseded } => {
                 if let Some(request) = request {
-                    let op = self.op_mut(*request);
-                    op.hinted = op
-                        .hinted
-                        .iter()
-                        .copied()
-                        .chain([(Hinted { holder: node, owner: *owner }, position)])
-                        .collect();
+                    append(
+                        &mut self.op_mut(*request).hinted,
+                        (Hinted { holder: node, owner: *owner }, position),
+                    );
                 }
                 let fact = HintFact::Stored { superseding: *superseded };
                 self.hint(position, node, *owner, key, fact);
+            }
+            Note::HintWithheld { request, owner, .. } => {
+                append(&mut self.op_mut(*request).unhinted, (*owner, position));
             }
             Note::HintDelivered { owner, key } => {
                 self.hint(position, node, *owner, key, HintFact::Delivered);
@@ -238,6 +239,11 @@ impl Trace {
 }
 
 /// The lists of a trace, for tests that make up a history.
+/// Grows a list that is boxed since it is nearly always empty.
+fn append<T: Copy>(list: &mut Box<[T]>, item: T) {
+    *list = list.iter().copied().chain([item]).collect();
+}
+
 #[cfg(test)]
 pub(crate) struct Records<'a> {
     pub(crate) events: &'a mut crate::support::growing::Growing<Event>,

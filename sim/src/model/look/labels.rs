@@ -29,7 +29,8 @@ const LABELS: &[&str] = &[
     "Fresh read", "Fresh", "Stale read", "Stale", "Deleted data came back", "Resurrected data",
     "The get missed the tombstone", "Missed the tombstone", "Missed it", "Older than the last read", "Older read", "Older",
     "The {request} failed", "Failed", "The {request} timed out", "The coordinator crashed", "coordinator down",
-    "{n} of {all}", "1 ack", "{n} acks", "1 answer", "{n} answers", "Not stored yet", "Stored",
+    "{n} of {all}", "1 ack", "{n} acks", "1 answer", "{n} answers", "Not stored yet", "Stored", "Not stored",
+    "no hint for {nodes}: past the hint window",
     "Which replica is up?", "Who is up?", "probing", "{request}: no coordinator yet", "waiting",
     "Each key has one owner", "One owner",
     // Its tally, and its worst case.
@@ -63,7 +64,8 @@ const LABELS: &[&str] = &[
     "read repair", "hinted handoff", "hint, no change", "anti-entropy", "hashes", "keys", "fetch", "{n} values",
     "probe", "forward", "not served", "gossip", "own copy", "stale copy", "discarded: {reason}", "disk wiped",
     "old snapshot restored", "1 hint expired", "{n} hints expired", "partitioned from {nodes}", "partitioned",
-    "split", "{time} later", "tombstone collected", "speculative retry", "expired",
+    "split", "{time} later", "tombstone collected", "speculative retry", "expired", "no hint for {nodes}",
+    "repair did not run",
     "join", "leave", "removal", "replacement", "new N",
     // Settings that change, and their values. "Quorum" and "Read repair" are also controls.
     "{setting} = {value}", "{n} more settings", "Hinted handoff", "Anti-entropy", "Gossip", "Gossip fan-out",

@@ -128,12 +128,12 @@ settings! {
             said: |limit| format!("a timeout of {limit}"),
         }
         hint_window: Span {
-            about: "How long a hint is kept.",
+            about: "How long a hint is kept or, under Cassandra's rules, for how long an outage gets hints.",
             see: "hinted-handoff",
             form: TIME,
             label: "Hint window",
             offered: [SECOND, Span::from_secs(10), Span::from_secs(60), HOUR, HOUR.times(3)],
-            said: |window| format!("hints are kept for {}", lasting(window)),
+            said: |window| format!("a hint window of {}", lasting(window)),
         }
         clock_limit: u32 {
             about: "How many entries a version vector keeps; 0 keeps all.",
@@ -200,7 +200,7 @@ settings! {
             home: config.hint_holder,
         }
         rules: RuleSet {
-            about: "Whose rules apply to timestamps, late requests, retries and the choice of a coordinator.",
+            about: "Whose rules apply where no other setting decides, such as to timestamps, retries, hints and repairs.",
             see: "cassandras-rules",
             form: word(),
             example: "\"cassandra\"",

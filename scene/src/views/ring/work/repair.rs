@@ -161,7 +161,8 @@ impl Repair {
     /// What would make the tree alone mislead.
     fn fault(&self, view: &View<'_>) -> Option<String> {
         let missed = self.exchange.incomplete_repair(view);
-        let missed = missed.map(|repair| shortfalls::of_repair(&repair, &text::few(view, &repair.peers())));
+        let missed =
+            missed.map(|repair| shortfalls::of_repair(view, &repair, &text::few(view, &repair.peers())));
         missed.or_else(|| self.exchange.lost.then(|| view.word("The exchange broke off")))
     }
 

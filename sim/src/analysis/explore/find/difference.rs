@@ -11,6 +11,7 @@ use crate::model::claim::Claim;
 use crate::model::preset::Store;
 use crate::recording::Recording;
 use ringside_core::NodeId;
+use ringside_core::node::hints::HintWindow;
 
 /// The difference that the counterexample depends on, as sentences.
 pub(super) fn explain(recording: &Recording, property: Claim) -> Option<String> {
@@ -40,8 +41,9 @@ pub(super) fn explain(recording: &Recording, property: Claim) -> Option<String> 
         Store::Cassandra if reads_a_quorum(&setup.config) && cause().is_missing_repair() => {
             "Here read repair follows the answer. By default, Cassandra repairs before it answers."
         }
-        Store::Cassandra if has_expired => {
-            "Here the hint window limits the age of a hint. In Cassandra it limits the downtime during which hints are written."
+        Store::Cassandra if has_expired && HintWindow::of(&setup.config) == HintWindow::Age => {
+            "Here the hint window limits the age of a hint. In Cassandra it limits the outage during which hints are written, as \
+             with rules = \"cassandra\"."
         }
         Store::Riak if has_expired => "Here a hint expires. Riak's do not.",
         Store::Cassandra | Store::Riak | Store::Dynamo => return None,

@@ -9,6 +9,7 @@ use crate::check::guarantee::{Guarantee, Risk, Threat};
 use crate::model::claim::Claim;
 use crate::model::preset::Store;
 use crate::model::vocabulary::lasting;
+use ringside_core::node::hints::HintWindow;
 use ringside_core::{ReadRepair, Tombstones};
 
 /// What the rules say about one goal.
@@ -57,9 +58,11 @@ fn can_cause(goal: &Goal<'_>, risk: &Risk) -> bool {
 fn out_of_reach(lab: &Lab, goal: &Goal<'_>, risk: &Risk) -> Option<String> {
     if goal.property == Claim::RingAgreement {
         Some(NO_CHANGES.to_owned())
-    } else if risk.threat == Threat::CollectedTombstone {
+    } else if risk.threat == Threat::CollectedTombstone
+        || (risk.threat == Threat::ExpiredHint && HintWindow::of(&lab.setup.config) == HintWindow::Outage)
+    {
         lab.waits.out_of_reach(Wait::Grace)
-    } else if risk.threat == Threat::ExpiredHint {
+    } else if matches!(risk.threat, Threat::ExpiredHint | Threat::WithheldHint) {
         lab.waits.out_of_reach(Wait::HintWindow)
     } else {
         None
@@ -93,7 +96,15 @@ fn assumption(lab: &Lab, goal: &Goal<'_>, risk: &Risk) -> Option<String> {
                 lasting(grace)
             ));
         }
-        Threat::ExpiredHint if goal.loses_messages(&lab.setup) => {
+        Threat::ExpiredHint
+            if goal.loses_messages(&lab.setup) && HintWindow::of(config) == HintWindow::Outage =>
+        {
+            return Some(format!(
+                "no outage outlasts the grace period of {}",
+                lasting(config.hint_lifetime()?)
+            ));
+        }
+        Threat::ExpiredHint | Threat::WithheldHint if goal.loses_messages(&lab.setup) => {
             return Some(format!("no outage outlasts the hint window of {}", lasting(config.hint_window)));
         }
         _ => return None,

@@ -1,18 +1,20 @@
-//! Warns where Cassandra moves other data than we do when a node leaves, is removed or is replaced.
+//! Warns where Cassandra moves other data than we do when a node gives up its ranges.
 
 use crate::check::noted::noted;
 use crate::check::reached::carried;
 use crate::check::words::quoted;
 use crate::history::snapshot::Snapshot;
-use crate::history::trace::{HintFact, What};
+use crate::history::trace::{HintFact, HintRecord, OpKind, What};
 use crate::recording::{Cursor, Recording};
+use ringside_core::order::inserted;
 use ringside_core::version::Rules;
 use ringside_core::{Change, Key, NodeId, Note, Siblings};
+use std::collections::BTreeMap;
 
 /// The most departures that are examined. Each takes two snapshots.
 const EXAMINED: usize = 16;
 
-/// A membership change that has taken a node out of the ring.
+/// A membership change that has taken a dead node out of the ring.
 struct Departure<'r> {
     change: &'r Change,
     /// The position at which the change began.
@@ -21,10 +23,11 @@ struct Departure<'r> {
     switched: u64,
 }
 
-pub(super) fn warnings(recording: &Recording, snapshot: &Snapshot) -> [Option<String>; 3] {
+pub(super) fn warnings(recording: &Recording, snapshot: &Snapshot) -> [Option<String>; 4] {
     let all = departures(recording, snapshot.position);
     [
-        all.iter().find_map(|departure| kept_hint(recording, departure, snapshot)),
+        hint_outlives_owner(recording, snapshot),
+        returned_range(recording, snapshot),
         all.iter().find_map(|departure| stale_source(recording, departure)),
         handover_by_removed_node(recording, &all, snapshot.position),
     ]
@@ -38,46 +41,57 @@ fn departures(recording: &Recording, position: u64) -> Vec<Departure<'_>> {
         }
         let Note::Switched { epoch, change } = note else { return None };
         let (_, begun) = pending.take_if(|(awaited, _)| *awaited == epoch)?;
-        let departs = matches!(change, Change::Leave(_) | Change::Remove(_) | Change::Replace { .. });
+        let departs = matches!(change, Change::Remove(_) | Change::Replace { .. });
         departs.then_some(Departure { change, begun, switched: at })
     });
     all.take(EXAMINED).collect()
 }
 
-/// Warns of a hint that a node took along when it left, if its owner lacked the data and runs now. It makes no difference if the
-/// node delivered the hint before it was shut down.
-fn kept_hint(recording: &Recording, departure: &Departure<'_>, now: &Snapshot) -> Option<String> {
-    let Change::Leave(leaver) = *departure.change else { return None };
-    let trace = recording.trace();
-    let stops = |what: &What| matches!(what, What::Act { act, .. } if act.stops() == Some(leaver));
-    let stopped = trace.acts().find(|(at, event)| *at > departure.switched && stops(&event.what));
-    let running = departure.switched..=stopped.map_or(now.position, |(at, _)| at.min(now.position));
-    let is_delivered = |owner: NodeId, key: &Key| {
-        let mut merged = trace
-            .hints()
-            .iter()
-            .filter(|hint| hint.fact == HintFact::Merged && running.contains(&hint.position));
-        merged.any(|hint| (hint.holder, hint.owner, &hint.key) == (leaver, owner, key))
+/// Warns of the first hint that was passed on to the key's current owners because its intended owner had left or been removed.
+fn hint_outlives_owner(recording: &Recording, snapshot: &Snapshot) -> Option<String> {
+    let hints = recording.trace().hints().iter().take_while(|hint| hint.position <= snapshot.position);
+    let departure = |hint: &HintRecord| {
+        snapshot.plan.log().iter().find_map(|change| match change {
+            Change::Remove(dead) => dead.contains(&hint.owner).then_some("been removed"),
+            Change::Leave(node) => (*node == hint.owner).then_some("left"),
+            Change::Join(_) | Change::Replace { .. } | Change::Replicas(_) => None,
+        })
     };
-    let then = recording.snapshot(departure.switched);
-    let (owner, ..) = then.nodes[leaver.index()].hints.iter().find(|(owner, key, hint)| {
-        now.plan.has(*owner)
-            && now.nodes[owner.index()].runs()
-            && lacks(&then, *owner, key, &hint.versions)
-            && !is_delivered(*owner, key)
-    })?;
-    let [leaver, owner] = [leaver, owner].map(|node| recording.setup().name(node));
+    let (hint, gone) = hints
+        .filter(|hint| hint.fact == HintFact::PassedOn)
+        .find_map(|hint| Some((hint, departure(hint)?)))?;
+    let [holder, owner] = [hint.holder, hint.owner].map(|node| recording.setup().name(node));
     Some(format!(
-        "{leaver} left with an undelivered hint for {owner}. Cassandra's decommission hands hints to another node, so {owner} may \
-         get the write there."
+        "{holder} passed its hint for {owner} on to the key's owners, since {owner} had {gone}. Cassandra deletes the hints \
+         for such a node, so a write that only a hint held is lost there."
+    ))
+}
+
+/// Warns of a member that has dropped a value, and now owns its key again, which has been deleted.
+fn returned_range(recording: &Recording, snapshot: &Snapshot) -> Option<String> {
+    let trace = recording.trace();
+    let deletes = trace.requests().iter().take_while(|op| op.start_at <= snapshot.position);
+    let last_deletes: BTreeMap<&Key, u64> =
+        inserted(deletes.filter(|op| op.kind == OpKind::Delete).map(|op| (&op.key, op.start_at)));
+    let until = last_deletes.values().copied().max()?;
+    let (node, key) = noted(trace, 0, until).find_map(|(position, node, note)| {
+        let Note::RangeDropped { keys, .. } = note else { return None };
+        let is_at_risk = |key: &&Key| {
+            last_deletes.get(key).is_some_and(|deleted| *deleted > position)
+                && snapshot.owners(key).contains(&node)
+        };
+        Some((node, keys.iter().find(is_at_risk)?))
+    })?;
+    Some(format!(
+        "{} dropped {} before its delete, and owns it again. Cassandra keeps such a copy until nodetool cleanup, so the deleted \
+         data can return there.",
+        recording.setup().name(node),
+        quoted(key.as_str())
     ))
 }
 
 /// Warns if a dead node's successor got a version that one of its sources lacked. It asks all of them, whatever `stream_from` says.
 fn stale_source(recording: &Recording, departure: &Departure<'_>) -> Option<String> {
-    if matches!(departure.change, Change::Leave(_)) {
-        return None;
-    }
     let before = recording.snapshot(departure.begun);
     let after = recording.snapshot(departure.switched);
     let setup = recording.setup();

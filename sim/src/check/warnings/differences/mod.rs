@@ -1,15 +1,11 @@
 //! Warnings about rules in which Cassandra or Riak differs, once such a rule has taken effect. `docs/reference/comparison.md` lists them.
+//!
+//! A difference from Cassandra has a warning only if Cassandra could lose data, or fail a request, where this run does not.
 
 mod departures;
-mod grace;
-mod hint_window;
-mod ranges;
-mod reads;
-mod repairs;
 mod requests;
 #[cfg(test)]
 mod tests;
-mod timestamps;
 mod writes;
 
 use crate::history::snapshot::Snapshot;
@@ -62,14 +58,8 @@ pub fn differences(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
     }
     if examined && !is_riak {
         found.insert(0, without_rules(setup));
-        found.extend([divided_replicas(setup), hint_window::warning(recording, snapshot)]);
-        found.push(hint_window::older_than_grace(recording, snapshot.position));
-        found.push(hint_window::outlives_owner(recording, snapshot));
-        found.push(grace::warning(recording, snapshot));
-        found.push(repairs::warning(recording, snapshot.position));
-        found.extend(ranges::warnings(recording, snapshot));
+        found.push(divided_replicas(setup));
         found.extend(departures::warnings(recording, snapshot));
-        found.push(timestamps::warning(recording, snapshot.position));
     }
     found.into_iter().flatten().collect()
 }
@@ -87,8 +77,8 @@ fn suggests_cassandra(setup: &Setup, config: &Config, level: Level) -> bool {
 /// Warns of a run with Cassandra's settings but not its rules, such as a file of format 1 or an old link.
 fn without_rules(setup: &Setup) -> Option<String> {
     (Store::of(setup) == Some(Store::Cassandra) && setup.config.rules != RuleSet::Cassandra).then(|| {
-        "This run has Cassandra's settings, but not its rules for timestamps, late requests and retries, so pauses and crashes \
-         have other effects there. For those, write rules = \"cassandra\" in [cluster]."
+        "This run has Cassandra's settings, but not its rules for timestamps, retries, hints, repairs and racks, so faults have \
+         other effects there. For those, write rules = \"cassandra\" in [cluster]."
             .to_owned()
     })
 }

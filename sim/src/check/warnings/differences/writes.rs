@@ -1,11 +1,10 @@
-//! Where a put or delete differs from Cassandra's: in the acks that it waits for, the version that it sends, and who keeps
-//! its hints.
+//! Where a put or delete differs from Cassandra's: in the acks that it waits for, and in who keeps its hints.
 
 use super::requests::Request;
 use crate::history::trace::{HintFact, MessageRecord};
 use crate::model::act::Act;
 use crate::model::references::OpOutcome;
-use ringside_core::{Kind, Level, Message, NodeId, Note, Quorum, Versions};
+use ringside_core::{Kind, Level, Message, NodeId, Note, Quorum};
 
 /// Cassandra waits for one more ack for each pending owner of the key. Warns if a write succeeded with fewer acks than that.
 pub(super) fn pending_owner(request: &Request<'_>) -> Option<String> {
@@ -60,42 +59,18 @@ fn pending_owners(request: &Request<'_>, preference: &[NodeId]) -> Vec<NodeId> {
     owners
 }
 
-/// Warns if a write lost under last-write-wins on its coordinator's disk, so that the coordinator sent the winning version to the
-/// replicas instead. Cassandra always sends the new write.
-pub(super) fn kept_version(request: &Request<'_>) -> Option<String> {
-    let Request { recording, config, op, .. } = *request;
-    if config.versions != Versions::LastWriteWins {
-        return None;
-    }
-    request.messages(Kind::Write).find_map(|sent| {
-        let Message::Write { versions, .. } = &sent.envelope.message else { return None };
-        let sent_instead = versions.versions().first().filter(|version| version.request != op.request)?;
-        let kept = recording.trace().op(sent_instead.request)?;
-        let (coordinator, replica) = (request.name(sent.envelope.from), request.name(sent.envelope.to));
-        Some(format!(
-            "{} lost to {} at its coordinator {coordinator}, which sent that version to {replica} instead. \
-             Cassandra sends the new write to every replica, as coordinator = \"any\" does.",
-            request.subject(),
-            kept.id
-        ))
-    })
-}
-
-/// Warns if a fallback held an undelivered hint when the fallback or the coordinator stopped, or a partition separated the two.
-/// Cassandra keeps hints on the coordinator, so such a fault has another effect there.
+/// Warns if a fallback's hint has acknowledged a write, and was undelivered when the coordinator stopped. Cassandra keeps that hint
+/// on the coordinator.
 pub(super) fn hint_on_fallback(request: &Request<'_>) -> Option<String> {
-    let Request { recording, position, config, op, .. } = *request;
+    let Request { recording, position, config, op, end, .. } = *request;
     let trace = recording.trace();
     let (coordinator, _) = op.coordinator.filter(|_| config.quorum == Quorum::Strict)?;
-    let (hint, stored) = op.hinted.iter().find(|(hint, _)| hint.holder != coordinator)?;
-    let separates = |act: &Act| {
-        if let Act::Partition(groups) = act {
-            return groups.iter().any(|group| group.contains(&coordinator) != group.contains(&hint.holder));
-        }
-        act.stops().is_some_and(|node| node == coordinator || node == hint.holder)
-    };
+    let (hint, stored) = op
+        .hinted
+        .iter()
+        .find(|(hint, _)| hint.holder != coordinator && end.replies.contains(&hint.holder))?;
     let mut later = trace.acts().filter(|(at, _)| (*stored..=position).contains(at));
-    let (fault, _) = later.find(|(_, event)| matches!(event.act(), Some(act) if separates(act)))?;
+    let (fault, _) = later.find(|(_, event)| event.act().and_then(Act::stops) == Some(coordinator))?;
     let since = trace.hints().range(trace.hints().partition_point(|record| record.position < *stored)..);
     let was_delivered = since.iter().take_while(|record| record.position < fault).any(|record| {
         (record.fact, record.holder, record.owner, &record.key)
