@@ -40,6 +40,20 @@ fn found(setup: &Setup, property: Claim) -> Counterexample {
 
 #[test]
 #[ignore = "slow: cargo xtask test --only native"]
+fn a_write_at_any_is_lost_after_cassandras_hint_window_or_grace_period() {
+    for (period, step) in
+        [("hint_window = '30s'", "no node stores it"), ("gc_grace_seconds = 60", "grace period")]
+    {
+        let file = format!(
+            "ringside = 2\ncluster = {{ preset = 'cassandra', nodes = 4, n = 2, w = 'any', {period} }}"
+        );
+        let found = found(&Scenario::parse(&file).unwrap().setup, Claim::NoLostWrites);
+        assert!(found.fault <= Fault::Partition && found.story.concat().contains(step), "{:?}", found.story);
+    }
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test --only native"]
 fn the_known_failures_are_found_with_their_remedies() {
     for (case, worst, setting) in [
         (include_str!("cases/classic.toml"), Fault::Timing, "read_repair = \"blocking\""),

@@ -70,11 +70,11 @@ impl<'a> Reading<'a> {
     /// In µs: the time of its event on its coordinator's clock or, under Cassandra's rules, the time at which it was sent on
     /// the clock of the node that was asked. That clock gives no timestamp twice.
     pub(crate) fn timestamp(&self, write: &Op) -> i64 {
-        if self.run.setup().config.rules == RuleSet::Dynamo {
+        if self.run.setup().config.rules == RuleSet::Dynamo || write.is_preloaded() {
             let (dot, position) = write.dot.expect("it is a write");
             return self.clock(dot.actor.node, position);
         }
-        let sent = self.run.trace().ops().iter().filter(|op| op.kind.is_write() && op.via == write.via);
+        let sent = self.run.trace().requests().iter().filter(|op| op.kind.is_write() && op.via == write.via);
         sent.take_while(|op| op.start_at <= write.start_at)
             .fold(i64::MIN, |latest, op| self.clock(op.via, op.start_at).max(latest + 1))
     }

@@ -65,7 +65,7 @@ impl Draw<'_> {
         let expiry = if deletes {
             Some((Wait::Grace, 2))
         } else {
-            (property == Claim::NoLostWrites).then_some((Wait::HintWindow, writes))
+            (property == Claim::NoLostWrites).then_some((self.lab.waits.hint_expiry, writes))
         };
         let expiry = expiry.filter(|(wait, _)| self.lab.waits.span(*wait).is_some() && !self.one_in(3));
         let reader = CLIENTS[if property == Claim::ReadYourWrites { 0 } else { writers }];
@@ -144,11 +144,10 @@ impl Draw<'_> {
         let fault = newest.unwrap_or_else(|| self.pick(self.goal.faults));
         let (begin, end) = self.fault(fault, op, &run.stale);
         if matches!(fault, Fault::Crash | Fault::Partition)
-            && self.one_in(8)
-            && self.lab.waits.span(Wait::Detection).is_some()
+            && let Some(outage) = self.outage(op)
         {
             // Once the fault is detected, other nodes coordinate the key.
-            plan[at].wait = plan[at].wait.max(Wait::Detection);
+            plan[at].wait = plan[at].wait.max(outage);
             if let Act::Operation(request) = &mut plan[at].act {
                 request.via = self.any_node();
             }
@@ -179,6 +178,18 @@ impl Draw<'_> {
         }
         insert(&mut plan, from, begin, self.one_in(2));
         plan
+    }
+
+    /// Sometimes, a wait between a fault and a request that changes how the request is handled.
+    fn outage(&mut self, op: &Op) -> Option<Wait> {
+        let config = &self.lab.setup.config;
+        let may_get_no_hint = op.kind.is_write() && config.withholds_late_hints(config.writes());
+        let wait = if may_get_no_hint && self.one_in(8) {
+            Wait::HintWindow
+        } else {
+            self.one_in(8).then_some(Wait::Detection)?
+        };
+        self.lab.waits.span(wait).map(|_| wait)
     }
 
     fn fault(&mut self, fault: Fault, op: &Op, stale: &[NodeId]) -> Episode {

@@ -7,6 +7,7 @@ use crate::model::scenario::{Step, When};
 use crate::model::setup::Setup;
 use crate::model::vocabulary::lasting;
 use crate::support::rng::Rng;
+use ringside_core::node::hints::HintWindow;
 use ringside_core::{Detector, Span, Time, Tombstones};
 
 /// The key that all requests are about, unless a [`Cast`] has another.
@@ -27,6 +28,7 @@ pub(super) enum Wait {
     /// Failure detectors notice a silent node.
     Detection,
     Grace,
+    /// A hint expires or, where the window limits the outage, none is written any more.
     HintWindow,
 }
 
@@ -57,6 +59,8 @@ pub(super) struct Waits {
     detection: Option<Span>,
     grace: Option<Span>,
     hint_window: Option<Span>,
+    /// The wait after which a stored hint has expired.
+    pub(super) hint_expiry: Wait,
     /// The longest wait whose background traffic can be simulated and played.
     pub(super) longest: Span,
 }
@@ -83,6 +87,10 @@ impl Waits {
             detection,
             grace: if let Tombstones::Grace(grace) = config.tombstones { Some(grace) } else { None },
             hint_window: config.hinted_handoff.then_some(config.hint_window),
+            hint_expiry: match HintWindow::of(config) {
+                HintWindow::Age => Wait::HintWindow,
+                HintWindow::Outage => Wait::Grace,
+            },
             longest: longest_wait(setup, config),
         }
     }
@@ -99,7 +107,11 @@ impl Waits {
             Wait::Late => Some(self.late() + self.timeout),
             Wait::Detection => self.detection.filter(|span| *span <= self.longest),
             Wait::Grace => beyond(self.grace),
-            Wait::HintWindow => beyond(self.hint_window),
+            Wait::HintWindow if self.hint_expiry == Wait::HintWindow => beyond(self.hint_window),
+            // An outage counts from its detection.
+            Wait::HintWindow => {
+                Some(beyond(self.hint_window)? + self.span(Wait::Detection).unwrap_or_default())
+            }
         }
     }
 

@@ -9,7 +9,6 @@ use crate::check::guarantee::{Guarantee, Risk, Threat};
 use crate::model::claim::Claim;
 use crate::model::preset::Store;
 use crate::model::vocabulary::lasting;
-use ringside_core::node::hints::HintWindow;
 use ringside_core::{ReadRepair, Tombstones};
 
 /// What the rules say about one goal.
@@ -58,11 +57,11 @@ fn can_cause(goal: &Goal<'_>, risk: &Risk) -> bool {
 fn out_of_reach(lab: &Lab, goal: &Goal<'_>, risk: &Risk) -> Option<String> {
     if goal.property == Claim::RingAgreement {
         Some(NO_CHANGES.to_owned())
-    } else if risk.threat == Threat::CollectedTombstone
-        || (risk.threat == Threat::ExpiredHint && HintWindow::of(&lab.setup.config) == HintWindow::Outage)
-    {
+    } else if risk.threat == Threat::CollectedTombstone {
         lab.waits.out_of_reach(Wait::Grace)
-    } else if matches!(risk.threat, Threat::ExpiredHint | Threat::WithheldHint) {
+    } else if risk.threat == Threat::ExpiredHint {
+        lab.waits.out_of_reach(lab.waits.hint_expiry)
+    } else if risk.threat == Threat::WithheldHint {
         lab.waits.out_of_reach(Wait::HintWindow)
     } else {
         None
@@ -96,9 +95,7 @@ fn assumption(lab: &Lab, goal: &Goal<'_>, risk: &Risk) -> Option<String> {
                 lasting(grace)
             ));
         }
-        Threat::ExpiredHint
-            if goal.loses_messages(&lab.setup) && HintWindow::of(config) == HintWindow::Outage =>
-        {
+        Threat::ExpiredHint if goal.loses_messages(&lab.setup) && lab.waits.hint_expiry == Wait::Grace => {
             return Some(format!(
                 "no outage outlasts the grace period of {}",
                 lasting(config.hint_lifetime()?)
