@@ -90,6 +90,7 @@ pub enum RuleSet {
     /// - Pass the client's timestamp as [`Now::wall`](crate::Now::wall).
     /// - Discard requests that are older than the timeout.
     /// - Begin a [repair](crate::Input::Repair) only if the node reaches all its peers, and repeat it once its exchanges have ended.
+    /// - Without failure detection, [name the long outages](crate::Node::assume_long_outages).
     /// - Make a ring with datacenters [with these rules](crate::ring::RingOptions::with_rules).
     Cassandra,
 }

@@ -20,6 +20,7 @@ mod lost_writes;
 mod machines;
 mod nodes;
 mod one_message;
+mod outages;
 mod queue;
 mod quiet;
 mod repairs;
@@ -49,6 +50,7 @@ use draft::Draft;
 use host::Host;
 use load::Load;
 use lost_writes::LostWrites;
+use outages::Outages;
 use queue::{Due, Queue, Rank};
 use repairs::FirstPass;
 use ringside_core::hash::Fingerprint;
@@ -86,6 +88,7 @@ pub struct World {
     /// What nodes expect of that network, if they time their reads.
     round_trips: Option<RoundTrips>,
     links: Links,
+    outages: Outages,
     held: Vec<Held>,
     queue: Queue,
     /// The latest time of a step, among those whose time is known by now.
@@ -174,6 +177,7 @@ impl World {
             network: setup.network.clone(),
             round_trips: round_trips::expected(setup, &setup.network),
             links: Links::default(),
+            outages: Outages::default(),
             held: Vec::new(),
             queue: Queue::default(),
             last_step: Time::ZERO,

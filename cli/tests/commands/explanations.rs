@@ -94,7 +94,16 @@ fn a_figure_shows_a_write_that_gets_no_hint() {
         step = [{ crash = 'C' }, { at = '2m', put = { key = 'k', value = 'v', via = 'A' } }]";
     assert_has(&figure(file, "ring"), ">no hint for C");
     assert_has(&figure(file, "spacetime"), ">no hint for C<");
+    assert_has(&warnings(file), "1 write left no hint for C");
     assert!(!figure(&file.replace("'1m'", "'1h'"), "ring").contains("no hint"));
+}
+
+#[test]
+fn the_figure_of_an_outage_of_days_reaches_its_end() {
+    let file = "ringside = 2\ndata.k = 'v'\ncluster = { preset = 'cassandra', nodes = 3, gossip = 'off' }
+        step = [{ crash = 'C' }, { delete = { key = 'k', via = 'A' } }, { at = '11d', restart = 'C' }, { repair = 'C' },
+            { get = { key = 'k', via = 'A' } }]";
+    assert_has(&stdout(&["render", "-"], file), "came back");
 }
 
 #[test]

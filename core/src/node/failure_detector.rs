@@ -41,6 +41,8 @@ pub struct FailureDetector {
     /// The earliest time at which a member will be suspected, unless a heartbeat arrives.
     next: Option<Time>,
     unanswered: Unanswered,
+    /// See [`Node::assume_long_outages`](crate::Node::assume_long_outages).
+    pub(super) long_outages: Vec<NodeId>,
 }
 
 impl FailureDetector {
@@ -258,6 +260,14 @@ impl FailureDetector {
 
     fn schedule(&mut self) {
         self.next = self.table.first_deadline();
+    }
+}
+
+impl Config {
+    /// Whether nodes come to suspect a silent member. That takes gossip and a failure detector.
+    #[must_use]
+    pub fn detects_failures(&self) -> bool {
+        self.gossip.is_some() && self.failure_detector != Detector::Off
     }
 }
 

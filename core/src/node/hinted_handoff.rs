@@ -40,13 +40,14 @@ impl HintedHandoff {
         Self::default()
     }
 
-    pub(super) fn next_wake(&self, disk: &Disk, config: &Config) -> Option<(Time, Wake)> {
+    /// No replay is due for the `absent` owners.
+    pub(super) fn next_wake(&self, disk: &Disk, config: &Config, absent: &[NodeId]) -> Option<(Time, Wake)> {
         if disk.hints.is_empty() {
             return None;
         }
         let due = |owner: NodeId| self.in_flight.due(owner).map(|at| (at, Wake::Handoff(owner)));
         let expiry = disk.hints.next_expiry(config).map(|at| (at, Wake::HintExpiry));
-        disk.hints.owners().filter_map(due).chain(expiry).min()
+        disk.hints.owners().filter(|owner| !absent.contains(owner)).filter_map(due).chain(expiry).min()
     }
 
     /// Drops expired hints, passes on those whose owners have left the ring, and sends those whose owners are believed up.
@@ -61,7 +62,8 @@ impl HintedHandoff {
             turn.out.note(Note::HintExpired { owner, key });
         }
         reassign_orphaned(turn, disk);
-        let owners: Vec<NodeId> = disk.hints.owners().collect();
+        let owners: Vec<NodeId> =
+            disk.hints.owners().filter(|it| !turn.detector.long_outages.contains(it)).collect();
         self.in_flight.retain(|to| owners.contains(&to));
         for owner in owners {
             let hints = disk.hints.of(owner).map(|(key, hint)| (key, &hint.versions));

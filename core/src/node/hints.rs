@@ -164,6 +164,7 @@ impl Hints {
     pub(super) fn is_past_window(&self, turn: &Turn<'_>, owner: NodeId) -> bool {
         let beginnings = [turn.detector.suspected_since(owner), self.waiting_since.get(&owner).copied()];
         beginnings.into_iter().flatten().any(|since| turn.now.mono.since(since) > turn.config.hint_window)
+            || turn.detector.long_outages.contains(&owner)
     }
 
     /// Deletes a hint that its owner has acknowledged. That ends the owner's outage.

@@ -45,6 +45,7 @@ use crate::random::Random;
 use crate::ring::RingOptions;
 use crate::time::{Now, Time};
 use alloc::sync::Arc;
+use alloc::vec::Vec;
 use anti_entropy::{AntiEntropy, Ownership};
 use coordinator::Coordinator;
 use declines::Declines;
@@ -213,11 +214,18 @@ impl Node {
         self.coordinator.expect_round_trips(round_trips);
     }
 
+    /// Names the members that have been out of reach for longer than the hint window, for a node that
+    /// [detects no failures](Config::detects_failures) itself. Under [`HintWindow::Outage`](hints::HintWindow::Outage), they get no
+    /// new hints. Their stored ones are replayed once a later call omits them, so call [`Node::next_wake`] again.
+    pub fn assume_long_outages(&mut self, members: Vec<NodeId>) {
+        self.detector.long_outages = members;
+    }
+
     /// When the node next needs [`Input::Woke`], on the monotonic clock, and why; `None` if no timer is set. Any input can
     /// change this.
     #[must_use]
     pub fn next_wake(&self) -> Option<(Time, Wake)> {
-        let handoff = self.handoff.next_wake(&self.disk, &self.config);
+        let handoff = self.handoff.next_wake(&self.disk, &self.config, &self.detector.long_outages);
         // Without gossip no range moves: see `settle_members`.
         let transfers = self.transfers.next_wake().filter(|_| self.config.gossip.is_some());
         let mut next = self.coordinator.next_wake();

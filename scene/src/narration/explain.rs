@@ -1,7 +1,7 @@
 //! Explains the settings, in the sentences under the sliders. Each sentence is true of every run with those settings, and names
 //! its exceptions.
 
-use ringside_core::{Config, Detector, Level, Quorum, ReadRepair};
+use ringside_core::{Config, Level, Quorum, ReadRepair};
 use ringside_sim::guarantee::Settings;
 use ringside_sim::plural::count;
 use ringside_sim::{Claim, Recording, Snapshot};
@@ -104,11 +104,6 @@ pub(crate) fn has_fallbacks(config: &Config, members: u32) -> bool {
     config.quorum == Quorum::Sloppy && members > config.n
 }
 
-/// Whether nodes detect failures. Without failure detection, a get uses no fallbacks.
-pub(crate) fn notices_failures(config: &Config) -> bool {
-    config.gossip.is_some() && config.failure_detector != Detector::Off
-}
-
 /// How many answers a get needs when R is `r`. With blocking read repair, enough replicas must hold its result
 /// that every later get meets one of them.
 pub(crate) fn gets_need(repair: ReadRepair, r: u32, replicas: u32) -> u32 {
@@ -136,7 +131,7 @@ fn strict(config: &Config, replicas: u32) -> Vec<String> {
 /// Sentences on when requests succeed under a sloppy quorum, which needs enough nodes, no matter which. A get uses a fallback
 /// only once the coordinator considers the replica down.
 fn sloppy(config: &Config, replicas: u32) -> Vec<String> {
-    if !notices_failures(config) {
+    if !config.detects_failures() {
         return vec![
             "Failures are not detected, so a request is only guaranteed to succeed while all replicas of its key are up."
                 .to_owned(),

@@ -1,6 +1,6 @@
 //! Sentences about the failures that a cluster with datacenters survives: how many nodes of each, and a whole datacenter.
 
-use crate::narration::explain::{awaited, gets_need, notices_failures};
+use crate::narration::explain::{awaited, gets_need};
 use crate::narration::text::capital;
 use ringside_core::{Config, Level, Quorum, Ring};
 use ringside_sim::setup::Centre;
@@ -59,7 +59,7 @@ struct Datacenter<'a> {
 impl<'a> Datacenter<'a> {
     fn new(ring: &Ring, config: &Config, centre: &'a Centre) -> Self {
         let members = centre.nodes.iter().filter(|node| ring.members().contains(node)).count() as u32;
-        let sloppy = config.quorum == Quorum::Sloppy && notices_failures(config);
+        let sloppy = config.quorum == Quorum::Sloppy && config.detects_failures();
         let fallbacks = if sloppy { members.saturating_sub(centre.copies) } else { 0 };
         let lacks = centre.copies.saturating_sub(members);
         Self { name: &centre.name, copies: centre.copies, lacks, fallbacks }

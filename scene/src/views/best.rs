@@ -7,6 +7,7 @@ use crate::facts::sites::is_in_outage;
 use crate::facts::versions::{Standing, Versions};
 use crate::facts::wait;
 use crate::facts::writes::{self, Fate};
+use crate::narration::shortfalls;
 use crate::story::path::Phase;
 use crate::story::{Experiment, Gesture, Performed, Scene, Subject, stop_at};
 use crate::views::StageView;
@@ -45,6 +46,7 @@ impl Scene<'_> {
             Subject::Cluster | Subject::Suspicion(_) if lesson.is_none() && wait::of(view).is_some() => {
                 StageView::RING
             }
+            Subject::Cluster if self.is_blocked_repair() => StageView::RING,
             Subject::Cluster if lesson.is_none() && self.spreads_join() => StageView::GOSSIP,
             Subject::Cluster if self.ends_suspicion() => StageView::GOSSIP,
             Subject::Cluster if lesson.is_some() && only_gossip(view.recording).is_some() => {
@@ -74,6 +76,11 @@ impl Scene<'_> {
             | Subject::Handoff(_)
             | Subject::Recovery(_) => home,
         }
+    }
+
+    /// Whether the scene's action is a repair that has failed at once. Only the ring's headline says so.
+    fn is_blocked_repair(&self) -> bool {
+        matches!(self.action(), Some(Act::Repair(node)) if shortfalls::blocking_peers(&self.view, *node).is_some())
     }
 
     /// Whether the request is the story's first wrong get, and has returned less than the get before it. That is a matter of order in

@@ -13,7 +13,7 @@ use crate::model::setup::Setup;
 use crate::model::vocabulary::level_name;
 use crate::support::lists::list;
 use model::Model;
-use ringside_core::{Config, Detector, Level, NodeId, ReadRepair, Ring};
+use ringside_core::{Config, Level, NodeId, ReadRepair, Ring};
 use start::Start;
 use std::fmt;
 
@@ -165,7 +165,7 @@ impl Availability {
         if degraded {
             assumptions.push("Each failure comes on top of the nodes that are down now.");
         }
-        assumptions.push(if detects_failures(config) {
+        assumptions.push(if config.detects_failures() {
             "All other members are up, and have detected the failure."
         } else {
             "All other members are up. Without failure detection, clients must ask a replica that is up."
@@ -264,10 +264,6 @@ fn levels(setup: &Setup, config: &Config) -> Vec<Level> {
     );
     levels.dedup();
     levels
-}
-
-fn detects_failures(config: &Config) -> bool {
-    config.gossip.is_some() && config.failure_detector != Detector::Off
 }
 
 /// How many positions of the ring each node is a replica of, by [`NodeId`].

@@ -2,8 +2,7 @@
 
 use super::Recording;
 use crate::history::trace::{Event, Trace, What};
-use ringside_core::node::hints::HintWindow;
-use ringside_core::{Config, Kind, Wake};
+use ringside_core::{Kind, Wake};
 
 /// A source of events that goes on while a run only waits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -36,9 +35,7 @@ impl Recording {
             return None;
         }
         let is_notable = |routine: &Routine| counts[*routine as usize] > events.len() / 100 * NOTABLE_PERCENT;
-        let config = &self.setup().config;
-        let changes: Vec<&str> =
-            Routine::ALL.into_iter().filter(is_notable).map(|routine| routine.remedy(config)).collect();
+        let changes: Vec<&str> = Routine::ALL.into_iter().filter(is_notable).map(Routine::remedy).collect();
         Some(changes.join(" and "))
     }
 }
@@ -75,14 +72,11 @@ impl Routine {
         }
     }
 
-    const fn remedy(self, config: &Config) -> &'static str {
+    const fn remedy(self) -> &'static str {
         match self {
             Self::Gossip => "gossip = \"off\"",
             Self::AntiEntropy => "anti_entropy = \"off\"",
-            Self::HintRetries => match HintWindow::of(config) {
-                HintWindow::Age => "a shorter hint_window",
-                HintWindow::Outage => "hinted_handoff = false",
-            },
+            Self::HintRetries => "a shorter hint_window",
             Self::CollectionRetries => "tombstones to a grace period or \"keep\"",
         }
     }

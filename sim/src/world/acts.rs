@@ -82,6 +82,9 @@ impl World {
         if let Some(before) = plan {
             self.retire_forgotten(&before);
         }
+        if request.is_none() {
+            self.track_outages();
+        }
         self.finish(draft);
     }
 

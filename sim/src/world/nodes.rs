@@ -70,6 +70,7 @@ impl World {
     pub(super) fn handle(&mut self, id: NodeId, input: Input, draft: &mut Draft<'_>) {
         let sync = self.scenario.setup.sync;
         let stamp = self.stamp_for(id, &input);
+        self.name_long_outages(id);
         let host = Arc::make_mut(&mut self.hosts[id.index()]);
         host.sync(self.now, sync);
         let Some(node) = host.node.as_mut().filter(|_| !host.paused) else { return };

@@ -265,7 +265,7 @@ fn a_lost_batch_is_sent_again_after_longer_and_longer_waits() {
         bench.wire.clear();
         let handoff = &bench.nodes[bench.list[3].index()].handoff;
         let disk = bench.nodes[bench.list[3].index()].disk();
-        let (due, wake) = handoff.next_wake(disk, &Config::default()).unwrap();
+        let (due, wake) = handoff.next_wake(disk, &Config::default(), &[]).unwrap();
         assert_eq!(wake, Wake::Handoff(bench.list[1]));
         waits.push(due.since(before).as_micros() / 1_000);
         bench.now = Now::at(due);

@@ -2,7 +2,7 @@
 
 use super::rehearsal::Rehearsal;
 use crate::run::CLIENT;
-use ringside_core::{Detector, Key, Message, NodeId, Note, RequestId, Span, Time};
+use ringside_core::{Key, Message, NodeId, Note, RequestId, Span, Time};
 use ringside_sim::warnings::IncompleteRepair;
 use ringside_sim::{Act, Deed, MessageId, NodeSnapshot, NodeState, Snapshot, What};
 
@@ -74,7 +74,7 @@ pub(super) fn crash(rehearsal: &mut Rehearsal, key: &Key) -> Result<(), String> 
         return Err("No node would be left to notice the crash. Add a node first.".to_owned());
     }
     rehearsal.act(Act::Crash(victim))?;
-    if snapshot.config.gossip.is_some() && snapshot.config.failure_detector != Detector::Off {
+    if snapshot.config.detects_failures() {
         rehearsal.wait_for(|now, _| {
             running(now).flat_map(|node| &node.mind).all(|mind| !mind.detector.believes_up(now.at, victim))
         })?;

@@ -2,7 +2,7 @@
 //! a get misses the preceding put.
 
 use crate::facts::reach;
-use crate::narration::explain::{gets_need, has_fallbacks, notices_failures};
+use crate::narration::explain::{gets_need, has_fallbacks};
 use crate::narration::text;
 use ringside_core::{Config, Key, Span};
 use ringside_sim::guarantee::quorums_overlap;
@@ -109,7 +109,7 @@ impl<'a> QuorumTable<'a> {
     /// detection, any nodes.
     #[must_use]
     pub fn put_spares(&self, w: u32) -> String {
-        if has_fallbacks(self.config, self.members) && notices_failures(self.config) {
+        if has_fallbacks(self.config, self.members) && self.config.detects_failures() {
             return format!("{} of {} may fail", self.members.saturating_sub(w), self.members);
         }
         self.spare_replicas(w)
@@ -118,7 +118,7 @@ impl<'a> QuorumTable<'a> {
     /// How many replicas may be down for a request that needs `need` responses, in words.
     fn spare_replicas(&self, need: u32) -> String {
         // A fallback replaces only a replica whose failure is detected, so without failure detection no replica may be down.
-        let misses_failures = has_fallbacks(self.config, self.members) && !notices_failures(self.config);
+        let misses_failures = has_fallbacks(self.config, self.members) && !self.config.detects_failures();
         let spare = if misses_failures { 0 } else { self.replicas().saturating_sub(need) };
         match spare {
             0 if self.replicas() == 1 => "must be up".to_owned(),

@@ -1,7 +1,7 @@
 //! Counts the replicas that answer for each range of the ring, now and after each failure.
 
 use super::spread::{Rack, replicas_up};
-use super::{Known, Outage, Scope, Share, detects_failures};
+use super::{Known, Outage, Scope, Share};
 use crate::model::setup::Setup;
 use ringside_core::{Config, Level, NodeId, Quorum, Ring};
 use std::collections::BTreeMap;
@@ -95,7 +95,7 @@ impl Model {
                 let down: u32 = racks.values().map(|rack| rack.down).sum();
                 Datacenter { id, copies, placed: copies.min(up + down), up, racks }
             });
-        let sloppy = config.quorum == Quorum::Sloppy && detects_failures(config);
+        let sloppy = config.quorum == Quorum::Sloppy && config.detects_failures();
         let mut model = Self {
             datacenters: datacenters.collect(),
             keys: Keys::new(),

@@ -11,6 +11,7 @@ mod members;
 pub mod refusal;
 mod repairs;
 mod step_names;
+mod unhinted;
 mod unreached;
 mod unsuspected;
 pub mod waits;
@@ -41,11 +42,20 @@ pub fn warnings(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
     let failed_get = Vec::from_iter(unsuspected::warning(recording, snapshot.position));
     let failures = failures::warnings(recording, snapshot);
     let repairs = repairs::warnings(recording, snapshot);
-    [obstacles(recording, snapshot), repairs, failures, failed_get, differences(recording, snapshot)].concat()
+    let unhinted = Vec::from_iter(unhinted::warning(recording, snapshot));
+    [
+        obstacles(recording, snapshot),
+        unhinted,
+        repairs,
+        failures,
+        failed_get,
+        differences(recording, snapshot),
+    ]
+    .concat()
 }
 
 /// The warnings about what keeps the run from going as written, or makes its results unreliable: all but the [`differences`]
-/// from other stores, incomplete repairs, and the causes of failed requests, such as why a get [asked no fallback](unsuspected()).
+/// from other stores, writes without a hint, incomplete repairs, and the causes of failed requests, such as why a get [asked no fallback](unsuspected()).
 #[must_use]
 pub fn obstacles(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
     KINDS.iter().flat_map(|kind| kind(recording, snapshot)).collect()
