@@ -42,7 +42,7 @@ fn found(setup: &Setup, property: Claim) -> Counterexample {
 #[ignore = "slow: cargo xtask test --only native"]
 fn a_write_at_any_is_lost_after_cassandras_hint_window_or_grace_period() {
     for (period, step) in
-        [("hint_window = '30s'", "no node stores it"), ("gc_grace_seconds = 60", "grace period")]
+        [("hint_window = '30s'", "no node has answered"), ("gc_grace_seconds = 60", "grace period")]
     {
         let file = format!(
             "ringside = 2\ncluster = {{ preset = 'cassandra', nodes = 4, n = 2, w = 'any', {period} }}"

@@ -163,7 +163,7 @@ const CAUSES: &[Rule] = &[
     ("Stale read: only a hint acked the write.", |s, _| {
         stale(s, |write, _| s.reading.fallbacks(write) == replies(write))
     }),
-    ("Stale read: no node stored the write.", |s, _| {
+    ("Stale read: no node acked the write.", |s, _| {
         stale(s, |write, _| replies(write).is_empty() && write.hinted.is_empty() && write.sent.is_empty())
     }),
     ("Stale read: {} acked before it had its range.", |s, said| {

@@ -144,7 +144,7 @@ pub(crate) fn stale_cause(view: &View<'_>, write: &Op, cause: Staleness) -> Opti
         Staleness::Merged => "the merge discarded the write",
         Staleness::Resurrected { .. } => "the tombstone was collected",
         Staleness::HintAck { .. } => "only a hint acked the write",
-        Staleness::NoHint => "no node stored the write",
+        Staleness::NoHint => "no node acked the write",
         Staleness::Fallback { request, .. } if request == write.request => "a fallback took the write",
         Staleness::Fallback { .. } => "a fallback answered the get",
         Staleness::NoOverlap { .. } => "the quorums did not overlap",

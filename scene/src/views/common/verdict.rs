@@ -66,7 +66,7 @@ fn heading(view: &View<'_>, op: &Op, part: &Part<'_>) -> Vec<String> {
         (None, None) if progress.as_ref().is_some_and(|progress| progress.crashed) => {
             said(&["The coordinator crashed", "coordinator down", "down"])
         }
-        (None, Some(_)) if op.is_acknowledged_by_nobody() => said(&["Not stored"]),
+        (None, Some(_)) if op.is_acknowledged_by_nobody() => said(&["No node acked"]),
         (None, Some(end)) if let Some(count) = siblings(op, end) => {
             vec![view.say_number("{n} siblings", count)]
         }

@@ -29,7 +29,7 @@ const LABELS: &[&str] = &[
     "Fresh read", "Fresh", "Stale read", "Stale", "Deleted data came back", "Resurrected data",
     "The get missed the tombstone", "Missed the tombstone", "Missed it", "Older than the last read", "Older read", "Older",
     "The {request} failed", "Failed", "The {request} timed out", "The coordinator crashed", "coordinator down",
-    "{n} of {all}", "1 ack", "{n} acks", "1 answer", "{n} answers", "Not stored yet", "Stored", "Not stored",
+    "{n} of {all}", "1 ack", "{n} acks", "1 answer", "{n} answers", "Not stored yet", "Stored", "No node acked",
     "no hint for {nodes}: past the hint window",
     "Which replica is up?", "Who is up?", "probing", "{request}: no coordinator yet", "waiting",
     "Each key has one owner", "One owner",

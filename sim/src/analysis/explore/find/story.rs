@@ -147,7 +147,7 @@ fn outcome(recording: &Recording, op: &Op) -> String {
         OpOutcome::Failed => ", which fails".to_owned(),
         OpOutcome::Unknown => ", which times out".to_owned(),
         OpOutcome::Ok if op.is_acknowledged_by_nobody() => {
-            ", acknowledged although no node stores it".to_owned()
+            ", acknowledged although no node has answered".to_owned()
         }
         OpOutcome::Ok if op.kind.is_write() => format!(", acknowledged by {nodes}"),
         OpOutcome::Ok if values.is_empty() => format!(", and gets nothing from {nodes}"),
