@@ -2,9 +2,9 @@
 
 use crate::pictures::dice::Dice;
 use ringside_core::version::Rules;
-use ringside_core::{Key, NodeId, Siblings};
+use ringside_core::{Key, NodeId, Siblings, Wake};
 use ringside_sim::warnings::warnings;
-use ringside_sim::{Act, Recording, ScenarioFile, Snapshot};
+use ringside_sim::{Act, Recording, ScenarioFile, Snapshot, What};
 
 const NODES: [&str; 6] = ["A", "B", "C", "D", "E", "F"];
 const KEYS: usize = 12;
@@ -90,4 +90,13 @@ fn a_repair_mends_all_replicas_or_is_reported() {
         }
     }
     assert!(mended > 0 && blocked > 0 && broken_off > 0, "{mended}, {blocked}, {broken_off}");
+}
+
+#[test]
+fn a_second_pass_that_is_due_is_no_workload() {
+    let text = include_str!("../scenarios/cassandra/a-repair-reaches-every-replica.toml");
+    let mut run = Recording::open(ScenarioFile::parse(text).unwrap(), Vec::new());
+    run.run_to_end();
+    assert!(run.trace().events().iter().any(|event| matches!(event.what, What::Woke(_, Wake::SecondPass))));
+    assert!((0..=run.len()).all(|position| run.snapshot(position).loads == 0));
 }

@@ -59,7 +59,7 @@ impl World {
             plan: Arc::clone(plan),
             under_way: self.between_nodes(),
             network: self.network.clone(),
-            loads: self.queue.iter().filter(|due| matches!(due, Due::Load(_) | Due::SecondPass(_))).count(),
+            loads: self.queue.iter().filter(|due| matches!(due, Due::Load(_))).count(),
             links: self.links.clone(),
             lost_writes: self.lost_writes.found.clone(),
         }

@@ -238,12 +238,12 @@ impl Trace {
     }
 }
 
-/// The lists of a trace, for tests that make up a history.
 /// Grows a list that is boxed since it is nearly always empty.
 fn append<T: Copy>(list: &mut Box<[T]>, item: T) {
     *list = list.iter().copied().chain([item]).collect();
 }
 
+/// The lists of a trace, for tests that make up a history.
 #[cfg(test)]
 pub(crate) struct Records<'a> {
     pub(crate) events: &'a mut crate::support::growing::Growing<Event>,
