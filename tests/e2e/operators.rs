@@ -222,13 +222,13 @@ fn a_preset_changes_the_cluster_setup() {
 fn a_difference_from_cassandra_is_shown_once_it_took_effect() {
     let visit = Visit::to("#s=sandbox");
     let page = &visit.page;
-    let file = "ringside = 1\ntitle = 'Blocking'\ncluster = { r = 'ONE', read_repair = 'BLOCKING' }\n\
-                step = [{ at = '1ms', get = { key = 'k' } }]";
-    give(&visit, "blocking.toml", file.as_bytes());
-    page.combobox("Scenario").wait_chosen("Blocking");
+    let file = "ringside = 1\ntitle = 'Fallback'\ncluster = { r = 'QUORUM' }\n\
+                step = [{ partition = [['k#4', 'k#5']] }, { at = '60s', get = { key = 'k', via = 'k#4' } }]";
+    give(&visit, "fallback.toml", file.as_bytes());
+    page.combobox("Scenario").wait_chosen("Fallback");
     visit.to_end();
     page.button("Differs from Cassandra").click();
-    page.get("list", "Differences from Cassandra").wait_text("repairs only the replicas that it read");
+    page.get("list", "Differences from Cassandra").wait_text("counted the fallback");
     page.button("To start").click();
     page.button("Differs from Cassandra").wait_gone();
     page.assert_no_errors();
