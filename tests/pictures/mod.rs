@@ -17,7 +17,7 @@
 //! - `close_ups.rs` selects bars of generated workloads, and checks each step of their requests as those of a story.
 //! - `crossed.rs` checks each view with each control that a story accepts.
 //!
-//! The default seeds give no false statement among 136,000, and a fault in 9 of 26,000 figures. Most of those are cut
+//! The default seeds give no false statement among 147,000, and a fault in 8 of 26,600 figures. Most of those are cut
 //! values.
 
 #![expect(
