@@ -23,7 +23,7 @@ pub use cuts::Cuts;
 pub use extent::{Extent, Space};
 pub use gist::Gist;
 pub use markers::{END, marker, markers, time_named};
-pub use moment::{moment, moment_for};
+pub use moment::{moment, moment_for, simulate_for_moment};
 pub use request::Request;
 pub use screen::{Screen, Shot};
 pub use tuned::{moment_to_tune, view_to_tune};

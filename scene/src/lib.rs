@@ -29,7 +29,7 @@ pub use facts::balance::instructive_salt;
 pub use facts::close_up::CloseUp;
 pub use facts::faults::fault_spans;
 pub use facts::latency::Latencies;
-pub use facts::load::{counted_since, load_duration, scripted_playing_time};
+pub use facts::load::{counted_since, load_duration, planned_requests, scripted_playing_time};
 pub use facts::progress as quorum;
 pub use facts::timing::settling_time;
 pub use facts::versions::Versions;

@@ -74,7 +74,7 @@ pub use support::clock::Timestamp;
 pub use support::delay::{Delay, Delays, Preset};
 pub use support::ratio::Ratio;
 pub use support::spelling::ScenarioError;
-pub use support::{delay, names, plural, rng};
+pub use support::{delay, names, plural, rng, slices};
 pub use world::{Standstill, World};
 
 /// Scenario files: reading them, writing them, and errors with line and column.

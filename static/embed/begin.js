@@ -45,7 +45,8 @@ export async function begin(cluster, attribute, view, pause) {
   }
   if (controls === "lesson") applying("controls", () => cluster.teach());
   if (controls === "challenge") applying("controls", () => cluster.beginChallenge());
-  if (versus) applying("versus", () => cluster.compare(versus));
+  if (versus) applying("versus", () => cluster.beginComparison(versus));
+  while (!applying("versus", () => cluster.compareOn())) await pause();
   if (tune) applying("tune", () => cluster.tune(tune));
   // Only the file has markers, so the clock goes there before the first case replaces its run.
   if (step && !at) {
@@ -55,7 +56,10 @@ export async function begin(cluster, attribute, view, pause) {
   if (cases) applying("cases", () => cluster.cases(cases));
   applying("view", () => cluster.watch(view));
   if (at) applying("at", () => cluster.beginAt(at));
-  else if (!step) cluster.goToFigure(view);
+  else if (!step) {
+    while (!cluster.simulateForFigure()) await pause();
+    cluster.goToFigure(view);
+  }
   while (!cluster.headOn()) await pause();
   return applying("view", () => cluster.picture(320, 240, view, undefined, false));
 }

@@ -173,12 +173,14 @@ export interface Cluster extends Record<Moving | Changing | Reading, Call> {
   searchOn(): boolean;
   incomplete(): string | undefined;
   checkAhead(): boolean;
+  simulateForFigure(): boolean;
   goToFigure(view?: string): void;
   goToMarker(number: number): void;
   present(name: string, value: string | boolean): void;
   teach(): void;
   beginChallenge(): void;
-  compare(versus: string): void;
+  beginComparison(versus: string): void;
+  compareOn(): boolean;
   tune(list: string): void;
   cases(cases: string): void;
   choose(choices: unknown): boolean;

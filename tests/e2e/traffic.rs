@@ -274,3 +274,17 @@ fn the_edge_of_the_charts_cuts_no_table() {
     }
     page.assert_no_errors();
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_comparison_of_traffic_has_a_scoreboard_and_its_link_opens_it() {
+    let visit = outage();
+    let page = &visit.page;
+    page.button("Compare").click();
+    visit.picture("Comparison").wait_text("Failed requests: ");
+    page.status().wait_text("The same workload under other settings.");
+    let link = visit.link();
+    visit.reload_at(&link[link.find('#').expect("a link has a fragment")..]);
+    visit.picture("Comparison").wait_text("Failed requests: ");
+    page.assert_no_errors();
+}

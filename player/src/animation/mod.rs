@@ -87,6 +87,7 @@ impl Animation {
         let end = simulate(deck.run.recording_mut(), request)?;
         if let Some(versus) = &request.versus {
             deck.compare(0, Some(versus))?;
+            deck.finish_comparison()?;
         }
         let mut animation = Self {
             deck,

@@ -9,6 +9,8 @@ mod comparison;
 mod manual;
 mod playing;
 
+pub(crate) use comparison::no_comparison;
+
 use crate::playback::Playback;
 use crate::run::Run;
 use crate::stage::Stage;

@@ -145,6 +145,7 @@ fn resumed(bookmark: &Bookmark) -> Result<Session, Refusal> {
     loop {
         let simulated = session.recording().len();
         session.handle(Intent::Resume(Box::new(bookmark.clone())))?;
+        session.finish_comparison()?;
         let has_arrived = !session.is_seeking() && Some(session.place()) == bookmark.link.place;
         while session.is_seeking() {
             session.run_on(SLICE);

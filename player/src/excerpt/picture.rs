@@ -53,6 +53,7 @@ impl Picture {
         player.run_on(self.most_events);
         let compares = |player: &mut Session| {
             versus.is_none_or(|versus| player.handle(Action::Compare(Some(versus.to_owned()))).is_ok())
+                && player.finish_comparison().is_ok()
         };
         (player.is_complete() && compares(&mut player)).then_some(player)
     }

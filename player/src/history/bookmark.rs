@@ -182,7 +182,10 @@ impl History {
             views::show_guarantees(deck);
         } else if let Some(versus) = &bookmark.versus {
             let compared = resume_comparison(deck, activity, bookmark, versus);
-            if compared.is_ok() {
+            if let Some(pending) = &mut deck.stage.pending {
+                pending.place = bookmark.link.place;
+                pending.phase = bookmark.phase;
+            } else if compared.is_ok() {
                 self.go_to_place(deck, activity, bookmark, motion);
             }
             result = result.and(compared);
@@ -262,7 +265,7 @@ fn resume_comparison(
     deck.compare_story(Some(versus))
 }
 
-/// Goes past the latest story and all manual actions. Returns false, and stays, if the story is too long to compare.
+/// Goes past the latest story and all manual actions. Returns false, and stays, if the story is too long to simulate at once.
 fn go_past_story(deck: &mut Deck) -> bool {
     let origin = deck.run.origin();
     let Ok(end) = story_end(deck.run.recording_mut(), origin) else { return false };

@@ -85,6 +85,8 @@ impl MovedControl {
 struct Digest {
     generation: u64,
     versus: Option<String>,
+    /// A pending comparison has no `versus` until it has chosen its settings.
+    awaits_comparison: bool,
     /// The name of the branch that the action renames or removes.
     other_name: Option<String>,
 }
@@ -95,6 +97,7 @@ impl Digest {
         Self {
             generation: deck.run.generation(),
             versus: deck.stage.versus(),
+            awaits_comparison: deck.stage.pending.is_some(),
             other_name: other.map(|branch| branch.name.clone()),
         }
     }

@@ -2,9 +2,11 @@
 
 use super::Session;
 use crate::actions::{challenge, clock};
+use crate::deck::no_comparison;
 use crate::playback::{Departure, Watched};
+use crate::refusal::Refusal;
 use crate::run::verdicts::{Moment, Question, Verdicts};
-use ringside_scene::{Presentation, StageView};
+use ringside_scene::{Presentation, StageView, figure};
 use ringside_sim::lesson::Spot;
 use ringside_sim::{Judged, Judgement};
 
@@ -54,10 +56,43 @@ impl Session {
     }
 
     /// Simulates at most `events` more events, unless the run is far enough ahead of the clock: a run may be longer
-    /// than a tab can hold. A lesson is simulated further ahead, so that its stops are known. Returns whether there was
-    /// anything to simulate.
+    /// than a tab can hold. A lesson is simulated further ahead, so that its stops are known. A comparison that
+    /// [is pending](Session::is_comparing) comes first. Returns whether there was anything to simulate.
     pub fn look_ahead(&mut self, events: u64) -> bool {
+        if self.is_comparing() {
+            if let Err(refusal) = self.compare_on() {
+                self.deck.playback.warn(refusal.to_string());
+            }
+            return true;
+        }
         self.deck.playback.look_ahead(&mut self.deck.run, events)
+    }
+
+    /// Whether a comparison has been asked for, and its runs are still being simulated.
+    pub const fn is_comparing(&self) -> bool {
+        self.deck.stage.pending.is_some()
+    }
+
+    /// Does a short part of the work on a pending comparison, and opens it once it is ready.
+    ///
+    /// # Errors
+    /// Why there is no comparison, such as a run that is too long.
+    pub fn compare_on(&mut self) -> Result<(), Refusal> {
+        self.deck.compare_on(1).map_err(no_comparison)
+    }
+
+    /// Does all the work that remains on a pending comparison, for a caller that cannot come back later.
+    ///
+    /// # Errors
+    /// As [`Session::compare_on`].
+    pub fn finish_comparison(&mut self) -> Result<(), Refusal> {
+        self.deck.finish_comparison().map_err(no_comparison)
+    }
+
+    /// Simulates a short part of the run towards the moment of its figure. Returns whether [`Seek::Figure`](crate::Seek::Figure) would now
+    /// have nothing left to simulate.
+    pub fn simulate_for_figure(&mut self) -> bool {
+        figure::simulate_for_moment(self.deck.run.recording_mut())
     }
 
     /// Moves the clock towards its destination, as far as the run is simulated. Returns whether it had one.

@@ -6,7 +6,6 @@ use crate::run::Run;
 use ringside_scene::Selection;
 use ringside_scene::compare::{Comparison, Pair, Progress};
 use ringside_sim::lesson::Spot;
-use ringside_sim::{ConfigChange, Recording};
 use std::rc::Rc;
 
 /// A comparison, and the moment of it that is shown.
@@ -36,12 +35,7 @@ impl Compared {
         }
     }
 
-    /// The same comparison with a further change on its right side. The error is a clause.
-    pub(crate) fn with_change(&self, left: &Recording, change: &ConfigChange) -> Result<Self, String> {
-        Ok(Self { comparison: Rc::new(self.comparison.with(left, change)?), ..self.clone() })
-    }
-
-    pub(crate) fn comparison(&self) -> &Comparison {
+    pub(crate) const fn comparison(&self) -> &Rc<Comparison> {
         &self.comparison
     }
 

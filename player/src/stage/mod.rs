@@ -13,12 +13,14 @@
 pub(crate) mod compared;
 pub(crate) mod control;
 mod key;
+pub(crate) mod pending;
 pub(crate) mod sketch;
 pub(crate) mod sliders;
 pub(crate) mod tuning;
 
 use crate::run::Run;
 use compared::Compared;
+use pending::Pending;
 use ringside_scene::StageView;
 use ringside_scene::compare::{Comparison, Progress};
 use ringside_sim::lesson::Spot;
@@ -30,6 +32,8 @@ use tuning::Tuned;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Stage {
     picture: Picture,
+    /// The comparison that is going to replace the picture. Any other change of the picture cancels it.
+    pub(crate) pending: Option<Pending>,
     /// The reader's choices: those of an embed, or those of a lesson's last stop, whose picture then replaces [`Picture::Run`].
     tuned: Option<Tuned>,
     /// The key as typed; `None` for the scenario's first one.
@@ -86,6 +90,7 @@ impl Stage {
         self.revision += u64::from(!is_unchanged);
         self.tuned.take_if(|tuned| matches!(tuned, Tuned::LastStop(_)));
         self.picture = picture;
+        self.pending = None;
     }
 
     /// Returns to an earlier state of this stage, after a refusal. The choices of an embed are no part of that state.
@@ -94,6 +99,7 @@ impl Stage {
             Some(Tuned::LastStop(stop)) => self.show_last_stop(stop),
             Some(Tuned::Figure(_)) | None => self.show(earlier.picture),
         }
+        self.pending = earlier.pending;
         self.key = earlier.key;
         self.view = earlier.view;
         self.slider = earlier.slider;
@@ -101,6 +107,7 @@ impl Stage {
 
     /// Drops the picture of a recording that has been replaced. Guarantees stays, since it is about the settings.
     pub(crate) fn forget_run(&mut self) {
+        self.pending = None;
         if !self.shows_guarantees() {
             self.show(Picture::Run);
         }
@@ -147,7 +154,7 @@ impl Stage {
 
     /// Marks the moment as an embed's first picture, unless a comparison is that picture.
     pub(crate) fn hold_still(&mut self, still: Still) {
-        if self.compared().is_none() {
+        if self.compared().is_none() && self.pending.is_none() {
             self.show(Picture::Still(still));
         }
     }
@@ -189,17 +196,18 @@ impl Stage {
     }
 
     pub(crate) fn comparison(&self) -> Option<&Comparison> {
-        self.compared().map(Compared::comparison)
+        self.compared().map(|compared| &**compared.comparison())
     }
 
     /// The comparison, and the moment of it that is shown.
     pub(crate) fn compared_progress(&self, run: &Run) -> Option<(&Comparison, Progress)> {
-        self.compared().map(|compared| (compared.comparison(), compared.progress(run)))
+        self.comparison().zip(self.compared().map(|compared| compared.progress(run)))
     }
 
     /// The settings of the comparison's right side, as a link has them.
     pub(crate) fn versus(&self) -> Option<String> {
-        self.comparison().map(|comparison| comparison.versus().to_string())
+        let shown = || self.comparison().map(|comparison| comparison.versus().to_string());
+        self.pending.as_ref().map_or_else(shown, Pending::versus)
     }
 
     /// Where the clock stands or, in a comparison, where it returns to.

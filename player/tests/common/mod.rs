@@ -42,6 +42,7 @@ impl Visit for Session {
     #[track_caller]
     fn send(&mut self, intent: impl Into<Intent>) {
         self.handle(intent).expect("it is possible");
+        self.finish_comparison().expect("it can be compared");
     }
 
     #[track_caller]

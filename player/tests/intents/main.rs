@@ -49,6 +49,7 @@ fn open(bookmark: &Bookmark, past: Past) -> Session {
     let mut session = Session::of_bookmark(bookmark, past);
     session.reduce_motion(true);
     session.handle(Intent::Resume(Box::new(bookmark.clone()))).expect("it is never refused");
+    session.finish_comparison().expect("its comparison was made before");
     session
 }
 

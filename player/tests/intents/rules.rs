@@ -172,6 +172,7 @@ impl Visitor {
             );
             return Ok(());
         }
+        prop_assert_eq!(self.session.finish_comparison(), Ok(()));
         let now = Made::of(&self.session);
         if let Intent::Do(action) = intent {
             self.check_tab(action, &before.seen)?;

@@ -156,7 +156,8 @@ fn every_built_in_scenario_is_compared_or_says_why_not() {
     for (name, _) in scenario::builtins() {
         let mut session = open(name);
         print!("{name}: ");
-        if let Err(refusal) = session.handle(Action::Compare(None)) {
+        if let Err(refusal) = session.handle(Action::Compare(None)).and_then(|()| session.finish_comparison())
+        {
             let why = refusal.reason();
             assert!(
                 why.contains("nothing has happened yet") || why.contains("compare a shorter one"),

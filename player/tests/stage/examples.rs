@@ -16,7 +16,7 @@ const DOCS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs");
 const ROOMS: [Size; 2] = [Size { width: 700.0, height: 400.0 }, Size { width: 360.0, height: 370.0 }];
 
 /// Each figure by the name of its picture, with the texts that it must show, and those that it must not.
-const FIGURES: [(&str, &[&str], &[&str]); 23] = [
+const FIGURES: [(&str, &[&str], &[&str]); 24] = [
     (
         "join",
         &["k1 at 5", "k2 at 38", "k3 at 90", "C → E", "10", "30", "45", "55", "80", "1 of 3 keys moved"],
@@ -49,6 +49,7 @@ const FIGURES: [(&str, &[&str], &[&str]); 23] = [
     ("racks", &["r1", "r2", "r3", "tea", "nothing"], &[]),
     ("latency", &["8 ms", "80 ms", "slow"], &[]),
     ("outage", &["C down", "D down", "0 stale"], &["0 failed"]),
+    ("scoreboard", &["Failed requests", "Stale gets", "Strict quorum", "Sloppy quorum"], &[]),
     ("hints", &["B down", "0 stale", "0 failed", "Stale copies"], &[]),
     ("slow-node", &["B slow", "R = 3", "0 failed", "Gets"], &[]),
     ("hot-key", &["key1: 61 %", "on B, C and D", "0 failed"], &[]),
@@ -139,7 +140,7 @@ fn switching_the_hints_of_the_outage_off_leaves_its_copies_stale() {
     let file = fence.split_once('\n').expect("it has options").1;
     let without = file.replace("cluster = { ", "cluster = { hinted_handoff = false, ");
     let [with, without] = [file, &without].map(|file| rendered(file, ROOMS[0]));
-    assert!(with.contains("; 0 since") && !without.contains("; 0 since"), "{:?}", svg_texts(&without));
+    assert!(with.contains("0 since") && !without.contains("0 since"), "{:?}", svg_texts(&without));
 }
 
 #[test]

@@ -86,7 +86,7 @@ fn a_setting_that_changes_during_a_workload_does_not_end_its_comparison() {
     session.send(Action::Compare(None));
     assert_eq!(counts_of_sides(&session).map(|it| it.ended()), [1_201; 2]);
     let sides = session.pair(|pair| pair.describe(StageView::RING)).unwrap();
-    assert!(sides[0].starts_with("R = 1 (2 at first):") && sides[1].starts_with("R = 2:"), "{sides:?}");
+    assert!(sides[1].starts_with("R = 1 (2 at first):") && sides[2].starts_with("R = 2:"), "{sides:?}");
 }
 
 #[test]
@@ -153,4 +153,66 @@ fn a_fault_between_the_last_request_and_its_answer_is_shown() {
     session.send(Seek::End);
     let drawn = texts(&session, StageView::RING);
     assert!(drawn.contains(&"A down".to_owned()), "{drawn:?}");
+}
+
+/// A workload whose outage comes after more events than a story without a workload may have.
+const LATE_OUTAGE: &str = "ringside = 2\ncluster = { nodes = 3, quorum = 'strict' }
+    step = [{ workload = { rate = 300, for = '40s', keys = 20 } }, { at = '38s', crash = 'C' }]";
+
+fn late_outage() -> Session {
+    Session::open(ScenarioFile::parse(LATE_OUTAGE).unwrap(), Vec::new())
+}
+
+/// Simulates as a host does. Returns the number of slices.
+fn await_comparison(session: &mut Session) -> usize {
+    let mut slices = 0;
+    while session.is_comparing() {
+        assert!(session.look_ahead(400));
+        slices += 1;
+    }
+    slices
+}
+
+#[test]
+fn a_long_comparison_is_simulated_in_slices_and_has_no_scoreboard_until_it_is_whole() {
+    let mut session = late_outage();
+    session.handle(Action::Compare(Some("w=3".to_owned()))).unwrap();
+    assert!(session.comparison().is_none() && session.status().starts_with("Busy"));
+    assert_eq!(session.bookmark().versus.as_deref(), Some("w=3"), "a reload goes on with it");
+    assert!(await_comparison(&mut session) > 150);
+    let [two, three] = counts_of_sides(&session);
+    assert!(two.ended() == 12_000 && three.ended() == 12_000 && three.failed > 200, "{two:?} {three:?}");
+
+    for (quorum, value) in [(Quorum::W, 1), (Quorum::R, 3)] {
+        session.handle(Action::Set(Setting::Quorum(quorum, value))).unwrap();
+    }
+    assert_eq!(counts_of_sides(&session), [two, three], "the picture stays meanwhile");
+    await_comparison(&mut session);
+    assert_eq!(session.comparison().unwrap().right_side(), "R = 3 and W = 1");
+}
+
+#[test]
+fn an_action_or_undo_cancels_a_pending_comparison() {
+    for intent in
+        [Intent::from(Action::Act(Act::Crash(NodeId(0)))), Action::EndComparison.into(), Intent::Undo]
+    {
+        let mut session = late_outage();
+        session.handle(Action::Compare(None)).unwrap();
+        session.look_ahead(400);
+        session.handle(intent).unwrap();
+        assert!(!session.is_comparing() && !session.status().starts_with("Busy"), "{:?}", session.status());
+    }
+}
+
+#[test]
+fn the_link_of_a_long_comparison_opens_at_its_moment() {
+    let mut session =
+        Session::open(ScenarioFile::parse(&LATE_OUTAGE.replace("300", "30")).unwrap(), Vec::new());
+    session.send(Action::Compare(Some("w=3".to_owned())));
+    session.send(Seek::Time(Time::ZERO + Span::from_secs(20)));
+    let bookmark = session.bookmark();
+    let mut opened = Session::of_bookmark(&bookmark, ringside_player::Past::default());
+    opened.handle(Intent::Resume(Box::new(bookmark))).unwrap();
+    assert!(await_comparison(&mut opened) > 0);
+    assert_eq!(counts_of_sides(&opened), counts_of_sides(&session));
 }

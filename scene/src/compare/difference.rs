@@ -270,16 +270,11 @@ pub(super) fn remedy(runs: Runs<'_>, checked: [u64; 2], [left, right]: &[Side; 2
     (Sentence::new("Only one side has the violation.", rest).and(cost), true)
 }
 
-/// The first `wanted` property that only one side violates, with that side.
-pub(super) fn one_sided_property(
-    runs: Runs<'_>,
-    checked: [u64; 2],
-    wanted: impl Fn(Claim) -> bool,
-) -> Option<(Claim, usize)> {
+/// The first property that only one side violates, with that side.
+pub(super) fn one_sided_property(runs: Runs<'_>, checked: [u64; 2]) -> Option<(Claim, usize)> {
     let violated = [0, 1].map(|side| violated(runs[side], checked[side]));
     // Convergence and ring agreement are checked only at the end of a run, and the right side may not have ended.
-    let comparable =
-        |claim: &Claim| wanted(*claim) && !matches!(claim, Claim::Convergence | Claim::RingAgreement);
+    let comparable = |claim: &Claim| !matches!(claim, Claim::Convergence | Claim::RingAgreement);
     (0..2).find_map(|side| {
         let mut own = violated[side].iter().copied().filter(comparable);
         Some((own.find(|claim| !violated[1 - side].contains(claim))?, side))

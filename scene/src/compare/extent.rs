@@ -2,16 +2,18 @@
 //! experiment, or else the scenario.
 
 use super::governed::Governed;
-use crate::facts::load::latest_press;
+use crate::facts::load::{has_workload, latest_press};
 use crate::facts::timing;
 use crate::narration::text;
 use crate::story::loss::last_loss;
+use crate::story::violation::{check_room, end_of_workloads};
 use crate::story::{Performed, Story};
 use ringside_core::Config;
 use ringside_sim::recording::LoadPeriod;
-use ringside_sim::{Act, NodeState, Op, Placed, Recording};
+use ringside_sim::slices::{EVENTS_PER_SLICE, end_of_slice};
+use ringside_sim::{Act, Event, NodeState, Op, Placed, Recording, What};
 
-/// The maximum number of events in a story, so that a comparison is ready quickly.
+/// The maximum number of events in a story besides its workloads, so that a comparison is ready quickly.
 const MAX_EVENTS: u64 = 60_000;
 /// The limit on events × nodes, since an event costs more in a large cluster.
 const MAX_WORK: u64 = 2_000_000;
@@ -32,8 +34,8 @@ pub(super) struct Extent {
     pub(super) later_config: Option<Config>,
     /// Whether the story ends on the violation that its scenario expects.
     pub(super) is_counterexample: bool,
-    /// Whether the story is cut off during a workload, at the limit of events.
-    pub(super) is_partial: bool,
+    /// The last position before any later change of settings.
+    pub(super) undisturbed: u64,
     /// Whether the story goes on to its [last harm](last_harm). A counterexample without a workload ends on its violation instead.
     pub(super) awaits_harm: bool,
 }
@@ -49,9 +51,34 @@ pub(super) fn too_long(most: u64) -> String {
 /// The position at which the latest story from position `origin` on ends. Simulates the run that far.
 ///
 /// # Errors
-/// A clause that says why: nothing has happened yet, or the story is too long.
+/// A clause that says why: nothing has happened yet, or the story is too long to simulate at once.
 pub fn story_end(run: &mut Recording, origin: u64) -> Result<u64, String> {
+    if !run.run_story(limit(run, 0).saturating_sub(run.len())) {
+        return Err(too_long(most_events(run)));
+    }
     Extent::latest(run, origin).map(|extent| extent.ends)
+}
+
+/// Simulates a run to the end of its story, in slices. A long wait after the last workload and the last step is left out.
+pub(super) async fn simulate(run: &mut Recording) -> Result<(), String> {
+    loop {
+        let served = if has_workload(run) { end_of_workloads(run).unwrap_or(u64::MAX) } else { 0 };
+        let missing = limit(run, served).saturating_sub(run.len());
+        if run.run_story(missing.min(EVENTS_PER_SLICE)) {
+            return check_room(run);
+        }
+        if missing == 0 {
+            let is_step = |(_, event): &(u64, &Event)| matches!(event.what, What::Act { step: Some(_), .. });
+            let has_all_steps = run.trace().acts().filter(is_step).count() == run.scenario().steps.len();
+            return if served > 0 && has_all_steps { Ok(()) } else { Err(too_long(most_events(run))) };
+        }
+        end_of_slice().await;
+    }
+}
+
+/// The last position that is simulated, if the workloads end at the position `served`.
+fn limit(run: &Recording, served: u64) -> u64 {
+    run.acts().last().map_or(0, |last| last.after).max(served).saturating_add(most_events(run))
 }
 
 impl Extent {
@@ -66,33 +93,9 @@ impl Extent {
             is_manual: false,
             later_config: None,
             is_counterexample: false,
-            is_partial: false,
+            undisturbed: 0,
             awaits_harm: true,
         }
-    }
-
-    /// The beginning of a story whose workload is too long to compare.
-    fn partial(run: &Recording, begins: u64, ends: u64) -> Self {
-        // The other side runs up to the same time, and so has all events of that instant.
-        let ends = run.position_at(run.trace().time_of(ends));
-        Self {
-            begins,
-            ends,
-            config: run.snapshot(ends).config,
-            configs: configs(run, begins, ends),
-            is_manual: run.own_acts().iter().any(|placed| is_step(run, placed)),
-            later_config: None,
-            is_counterexample: false,
-            is_partial: true,
-            awaits_harm: false,
-        }
-    }
-
-    /// A shorter beginning of the story, for settings that take more events. `None` unless that ends during a workload.
-    pub(super) fn shortened(&self, run: &Recording) -> Option<Self> {
-        let ends = self.begins + (self.ends - self.begins) * 2 / 3;
-        let is_worthwhile = run.is_under_load(ends) && ends - self.begins > most_events(run) / 8;
-        is_worthwhile.then(|| Self::partial(run, self.begins, ends)).filter(|it| it.ends < self.ends)
     }
 
     /// The story's last period of load; `None` if it has no workload.
@@ -100,19 +103,9 @@ impl Extent {
         run.load_period(self.ends).filter(|period| period.ends.is_none_or(|end| end >= self.begins))
     }
 
-    pub(super) fn latest(run: &mut Recording, origin: u64) -> Result<Self, String> {
-        let most = most_events(run);
-        let limit = run.acts().last().map_or(0, |last| last.after) + most;
-        let is_over = run.run_story(limit.saturating_sub(run.len()));
-        let run = &*run;
+    /// The latest story of a run that has been [simulated](simulate).
+    pub(super) fn latest(run: &Recording, origin: u64) -> Result<Self, String> {
         let begins = latest_beginning(run, origin);
-        let farthest = begins + most;
-        if run.is_under_load(farthest.min(run.len())) && (!is_over || farthest < run.len()) {
-            return Ok(Self::partial(run, begins, farthest.min(run.len())));
-        }
-        if !is_over {
-            return Err(too_long(most));
-        }
         let story = Story::of(run);
         let (steps, sets) = run.own_acts().split_at(
             run.own_acts().iter().rposition(|placed| is_step(run, placed)).map_or(0, |last| last + 1),
@@ -152,7 +145,7 @@ impl Extent {
             is_manual,
             later_config,
             is_counterexample: violation.is_some(),
-            is_partial: false,
+            undisturbed: until,
             awaits_harm,
         })
     }
@@ -207,7 +200,7 @@ fn latest_beginning(run: &Recording, origin: u64) -> u64 {
     let last = run.own_acts().iter().rfind(|placed| is_step(run, placed));
     let Some(last) = last.map(|last| last.after + 1) else { return origin };
     let begins = beginning(run, last);
-    // A visitor's workload is a story of its own, so that earlier ones do not use up the limit of events.
+    // A visitor's workload is a story of its own, since the failures of earlier ones would hide what has changed.
     if let Some(press) = latest_press(run, last).filter(|press| *press >= begins) {
         return press;
     }

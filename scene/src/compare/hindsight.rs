@@ -13,6 +13,7 @@ use crate::story::Performed;
 use ringside_core::NodeId;
 use ringside_sim::faults::Fault;
 use ringside_sim::recording::Twin;
+use ringside_sim::slices::at_once;
 use ringside_sim::vocabulary::SETTINGS;
 use ringside_sim::{Act, ConfigChange, Op, OpOutcome, Recording, Versus};
 
@@ -144,7 +145,10 @@ impl Repetition {
         let then = run.snapshot(op.start_at).config;
         let now = run.snapshot(position).config;
         let versus = Versus::of(&ConfigChange::between(&then, &now), run.setup(), &then);
-        Some(Self { twin: run.twin(op.start_at..=end.position, &versus, most_events(run)).ok()?, versus })
+        Some(Self {
+            twin: at_once(run.twin(op.start_at..=end.position, &versus, most_events(run))).ok()?,
+            versus,
+        })
     }
 
     /// The sentence that says how `op` would have ended.

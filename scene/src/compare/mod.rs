@@ -3,19 +3,19 @@
 //! A *stop* is a pair of corresponding moments, such as the answers to one request. From one stop to the next both sides run on
 //! one clock, and the side that reaches the stop first waits for the other.
 
+mod build;
 mod difference;
 mod extent;
-mod gaps;
 mod governed;
 mod hindsight;
 mod picture;
 mod point;
 mod remarks;
+mod scoreboard;
 mod sides;
 mod so_far;
 mod stops;
 mod suggestions;
-mod traffic;
 
 pub use extent::story_end;
 pub use hindsight::{compared_durations, has_trouble, hindsight};
@@ -24,25 +24,23 @@ pub use picture::Pair;
 pub use so_far::StepsSoFar;
 
 use crate::facts::answer::Flaw;
+use crate::facts::is_uneventful;
 use crate::facts::load::{counted_since, has_workload};
 use crate::facts::rows::Rows;
-use crate::facts::timing::{self, Period};
-use crate::facts::{actions, is_uneventful};
+use crate::facts::timing::Period;
 use crate::narration::narrate::Sentence;
-use crate::story::{
-    Chapter, Experiment, Performed, Scene, Story, Subject, Timeline, chapters, requests, rows,
-};
+use crate::story::{Chapter, Scene, Story, Timeline, chapters, requests, rows};
 use crate::views::StageView;
 use crate::{Selection, View};
 use extent::Extent;
 use point::{Difference, Point};
 use ringside_core::{Config, Span};
 use ringside_sim::lesson::Spot;
-use ringside_sim::recording::{Twin, TwinError};
-use ringside_sim::{ConfigChange, Cursor, Recording, Snapshot, Versus};
+use ringside_sim::recording::Twin;
+use ringside_sim::{Cursor, Recording, Snapshot, Versus};
 use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
-use stops::{Stop, action, await_losses, fault_label, faults_and_recoveries, spot, stops};
+use stops::{Stop, action, fault_label, faults_and_recoveries};
 
 /// The right-hand side of a comparison, and how it corresponds to a run. Methods take that run as `left`.
 #[derive(Debug)]
@@ -59,8 +57,6 @@ pub struct Comparison {
     periods: [Vec<Period>; 2],
     /// The left side's position from which no request of a workload is pending, and only the last stop is ahead.
     counted_from: Option<u64>,
-    /// Whether the comparison ends before its workload does.
-    is_partial: bool,
     /// The rows of a workload's timeline, which both sides share.
     rows: OnceCell<Rows>,
     /// Caches the most recently shown snapshot of the right-hand side.
@@ -86,117 +82,6 @@ impl Progress {
 }
 
 impl Comparison {
-    /// Compares the latest story of a run from position `origin` on. Without `versus` it picks the most instructive change.
-    /// Simulates the run to the end of that story.
-    ///
-    /// # Errors
-    /// A clause that says why: `versus` has a mistake, nothing has happened yet, or the story is too long.
-    pub fn new(left: &mut Recording, origin: u64, versus: Option<&str>) -> Result<Self, String> {
-        let parse = |text: &str, left: &Recording, config: &Config| {
-            Versus::parse(text, left.file(), config).map_err(|why| format!("versus: {why}"))
-        };
-        // Rings with different numbers of tokens differ before anything happens.
-        if let Some(text) = versus.filter(|_| actions(left).next().is_none())
-            && let versus = parse(text, left, &left.setup().config)?
-            && versus.values().iter().any(|(key, _)| *key == "vnodes")
-        {
-            return Self::of(left, Extent::of_setup(left), &versus);
-        }
-        let extent = Extent::latest(left, origin)?;
-        if let Some(text) = versus {
-            let versus = parse(text, left, &extent.config)?;
-            return Self::of(left, extent, &versus);
-        }
-        Self::most_instructive(left, &extent)
-    }
-
-    /// The comparison with the visitor's other settings if they show any difference, or else the suggested one that shows the most.
-    fn most_instructive(left: &Recording, extent: &Extent) -> Result<Self, String> {
-        let mut best = None;
-        if let Some(versus) = suggestions::of_visitor(left, extent) {
-            let comparison = Self::of(left, extent.clone(), &versus)?;
-            if comparison.point.shows > Difference::None || extent.later_config.is_some() || extent.is_partial
-            {
-                return Ok(comparison);
-            }
-            best = Some(comparison);
-        }
-        for versus in suggestions::all(left, extent) {
-            let comparison = Self::of(left, extent.clone(), &versus)?;
-            let shows = comparison.point.shows;
-            if shows == Difference::Outcome || extent.is_partial {
-                return Ok(comparison);
-            }
-            best = best.filter(|best| best.point.shows >= shows).or(Some(comparison));
-        }
-        let unchanged = || Versus::of(&ConfigChange::default(), left.setup(), &extent.config);
-        best.map_or_else(|| Self::of(left, extent.clone(), &unchanged()), Ok)
-    }
-
-    /// A comparison of the same story, with `change` added to the right side's settings.
-    ///
-    /// # Errors
-    /// As [`Comparison::new`].
-    pub fn with(&self, left: &Recording, change: &ConfigChange) -> Result<Self, String> {
-        Self::of(left, self.extent.clone(), &self.versus.with(change))
-    }
-
-    fn of(left: &Recording, extent: Extent, versus: &Versus) -> Result<Self, String> {
-        let versus = versus
-            .constant(&extent.configs, extent.is_manual)
-            .except_during(&Performed::missed_writes(left), &Experiment::settings_of_missed_write());
-        let most = extent::most_events(left);
-        // Only this right side may need a shorter story, so the comparison keeps the whole one for other settings.
-        let whole = extent;
-        let mut extent = whole.clone();
-        let twin = loop {
-            match left.twin(extent.begins..=extent.ends, &versus, most) {
-                Err(TwinError::TooLong) if let Some(shorter) = extent.shortened(left) => extent = shorter,
-                twin => break twin,
-            }
-        };
-        let mut twin = twin.map_err(|error| match error {
-            why @ (TwinError::Unanswered(_) | TwinError::OutOfRoom) => {
-                format!("with these settings, {why}")
-            }
-            TwinError::TooLong => extent::too_long(most),
-        })?;
-        let mut stops = stops(left, &twin, &extent);
-        if let Some(last) = stops.last_mut().filter(|_| extent.awaits_harm) {
-            await_losses(left, &mut twin, last);
-        }
-        // Run the right side to its end, since some violations show only once the cluster is quiet.
-        if extent.is_counterexample && !twin.finish() {
-            return Err(extent::too_long(most));
-        }
-        let story = Story::of(twin.run());
-        if let Some((last, violation)) = stops.last_mut().zip(story.violation()) {
-            last.spots[1] = spot(twin.run(), violation.max(last.spots[1].position));
-        }
-        let point = Point::of([left, twin.run()], &stops, &extent, &versus, twin.omitted());
-        let periods =
-            periods([left, twin.run()], &stops).filter(|_| point.counts.is_none()).unwrap_or_default();
-        let before_last = stops[stops.len() - 2].spots[0].position;
-        let counted_from = extent
-            .load(left)
-            .and_then(|period| period.ends)
-            .filter(|_| point.counts.is_some())
-            .map(|end| end.max(before_last + 1));
-        Ok(Self {
-            extent: whole,
-            versus,
-            twin,
-            story,
-            stops,
-            point,
-            periods,
-            counted_from,
-            is_partial: extent.is_partial,
-            rows: OnceCell::new(),
-            shown: RefCell::default(),
-        })
-    }
-
     /// Whether the counts leave out traffic that a visitor has run before the compared one.
     #[must_use]
     pub fn lacks_earlier_traffic(&self, left: &Recording) -> bool {
@@ -314,8 +199,8 @@ impl Comparison {
         // Between stops, the caption changes only if the next stop is the answer to a request.
         let next = self.stops.get(progress.stop + 1);
         let is_moving = progress.elapsed > 0.0 && next.is_some_and(|next| next.requests.is_some());
-        if let Some(counts) = self.point.counts.as_ref().filter(|_| progress.stop >= self.last()) {
-            return counts.clone();
+        if self.point.scoreboard.is_some() && progress.stop >= self.last() {
+            return point::of_scoreboard();
         }
         if !is_moving && (progress.stop == self.point.stop || progress.stop >= self.last()) {
             return self.point.sentence.clone();
@@ -352,10 +237,11 @@ impl Comparison {
     ) -> T {
         let stop = self.stops.get(progress.stop + usize::from(progress.elapsed > 0.0));
         let requests = stop.and_then(|stop| stop.requests);
-        let is_count = self.point.counts.is_some() && progress.stop >= self.last();
+        let scoreboard = self.point.scoreboard.as_ref().filter(|_| progress.stop >= self.last());
         let is_at_point = progress == Progress::at(self.point.stop) || progress.stop >= self.last();
         let compares_durations = self.is_about_time() && self.point.shows == Difference::Speed && is_at_point;
-        let is_about_traffic = is_count || requests.is_none() && left.recording.is_under_load(left.position);
+        let is_about_traffic =
+            scoreboard.is_some() || requests.is_none() && left.recording.is_under_load(left.position);
         let selections =
             [0, 1].map(|side| Selection { request: requests.map(|both| both[side]), ..Selection::default() });
         let [_, Spot { position, at }] = self.spots(left.recording, progress);
@@ -386,8 +272,7 @@ impl Comparison {
                     caption,
                     view,
                     has_authors_titles,
-                    is_count,
-                    is_partial: is_count && self.is_partial,
+                    scoreboard,
                     compares_durations,
                     tells_loss: self.point.tells_loss && is_at_point,
                 })
@@ -424,22 +309,6 @@ impl Comparison {
         last.take_if(|last| last.position != position);
         Rc::clone(last.get_or_insert_with(|| Rc::new(self.twin.run().snapshot_from(cursor, position))))
     }
-}
-
-/// The groups of requests to draw to scale, if the two runs differ only in time; see [`timing::periods`]. `None` also if either
-/// run narrates a handoff, a repair or a transfer, since the comparison is then about more than time.
-fn periods(runs: [&Recording; 2], stops: &[Stop]) -> Option<[Vec<Period>; 2]> {
-    let periods = timing::periods(runs, stops.iter().filter_map(|stop| stop.ops(runs)).collect())?;
-    let is_plain = |side: usize| {
-        let story = Story::of(runs[side]);
-        story.around(stops[0].spots[side].position).1.iter().all(|beat| {
-            matches!(
-                beat.subject,
-                Subject::Cluster | Subject::Request(_) | Subject::Suspicion(_) | Subject::Recovery(_)
-            )
-        })
-    };
-    (is_plain(0) && is_plain(1)).then_some(periods)
 }
 
 /// Whether a lesson has a comparison of its own. The headings of its file are then meant for that, and need not be true of another.

@@ -2,8 +2,9 @@
 //!
 //! The panels are side by side, or stacked if the space is narrow and tall. When space is short, a heading drops N, R and W
 //! first. If a panel is too small for a legible picture, it shows the picture's text alternative instead or, if that is too long, the
-//! view's caption.
+//! view's caption. The scoreboard of a workload stands below the panels, which give way to it.
 
+use super::scoreboard::{Scoreboard, Table};
 use super::sides::Side;
 use crate::Size;
 use crate::draw::canvas::Canvas;
@@ -13,6 +14,7 @@ use crate::draw::mark::{Ink, Lettering, Mark, Point};
 use crate::draw::parts::{self, left, right, transform};
 use crate::narration::narrate::Sentence;
 use crate::narration::text;
+use crate::story::detail::Detail;
 use crate::story::{Presentation, Scene};
 use crate::views::{StageView, needs, slide_scale, traffic};
 use ringside_sim::{Act, Recording, Snapshot};
@@ -31,6 +33,8 @@ const INSET: f64 = 12.0;
 const MOST_FOR_KEY: f64 = 0.16;
 /// The share of its width from which a narrow picture is tall enough to stack its sides.
 const STACKED: f64 = 0.75;
+/// The least size of a panel with a workload's counts. Where the scoreboard leaves less, it stands alone.
+const LEAST_PANEL: Size = Size::new(200.0, HEADING + traffic::LEAST_HEIGHT + PADDING);
 const SMALL: Lettering = Lettering::plain(12.5);
 
 /// Both sides of a comparison at one moment.
@@ -43,10 +47,8 @@ pub struct Pair<'a> {
     pub(super) view: Option<StageView>,
     /// Whether the headings of the file's `[words]` apply to this comparison.
     pub(super) has_authors_titles: bool,
-    /// Whether the sides show the final counts of a workload.
-    pub(crate) is_count: bool,
-    /// Whether those counts lack the end of the workload. The lead of the caption then says so.
-    pub(crate) is_partial: bool,
+    /// Set if the sides show the final counts of a workload.
+    pub(crate) scoreboard: Option<&'a Scoreboard>,
     /// Whether the sides differ only in how long their requests take, and the caption gives two durations.
     pub(crate) compares_durations: bool,
     /// Whether the caption names a write that only one side loses, which the pictures of this moment need not show.
@@ -121,7 +123,8 @@ impl<'a> Pair<'a> {
     #[must_use]
     pub fn base(&self, view: StageView, room: Size) -> Vec<Mark> {
         filling(room, |room| {
-            [self.panels(room).map(frame).to_vec(), self.both(view, room, StageView::base)].concat()
+            let frames = self.panels(view, room).into_iter().map(frame);
+            frames.chain(self.both(view, room, StageView::base)).collect()
         })
     }
 
@@ -131,13 +134,18 @@ impl<'a> Pair<'a> {
         filling(room, |room| {
             let mut canvas = self.scenes[0].presentation.canvas(room);
             canvas.draw_all(self.both(view, room, |view, scene, size| view.still(scene, size).marks));
-            for (side, panel) in self.panels(room).into_iter().enumerate() {
+            for (side, panel) in self.panels(view, room).into_iter().enumerate() {
                 self.draw_heading(view, side, panel, &mut canvas);
                 draw_substitute(view, &self.scenes[side], panel, &mut canvas);
             }
             let (mut key, height) = self.key(room);
             transform(&mut key, 1.0, Point::new(0.0, room.height - height));
             canvas.draw_all(key);
+            if let Some(table) = self.table(view, room.width) {
+                let top = self.panels(view, room).last().map_or(0.0, |panel| panel.bottom()) + GAP / 2.0;
+                let below = Size::new(room.width, room.height - top - GAP / 2.0);
+                canvas.draw_all(table.centred(Point::new(0.0, top), below));
+            }
             canvas.into_layer().marks
         })
     }
@@ -201,9 +209,33 @@ impl<'a> Pair<'a> {
         }
     }
 
-    fn panels(&self, room: Size) -> [Rect; 2] {
+    /// The scoreboard, laid out for a picture of this width; `None` unless the view has the final counts of a workload.
+    pub(crate) fn table(&self, view: StageView, width: f64) -> Option<Table> {
+        let scene = &self.scenes[0];
+        let is_shown =
+            view.draws_traffic() && !scene.presentation.bare && !scene.presentation.hidden.has(Detail::Tally);
+        let titles = [0, 1].map(|side| self.title(side));
+        Some(Table::new(
+            self.scoreboard.filter(|_| is_shown)?,
+            scene.view.words(),
+            &titles,
+            width - 2.0 * (GAP + PADDING),
+        ))
+    }
+
+    /// The height that the scoreboard takes in a picture of this width, with the space around it.
+    pub(crate) fn height_of_table(&self, view: StageView, width: f64) -> f64 {
+        self.table(view, width).map_or(0.0, |table| libm::ceil(table.height() + GAP))
+    }
+
+    /// The panels of both sides, or none if the scoreboard leaves no room for them.
+    fn panels(&self, view: StageView, room: Size) -> Vec<Rect> {
         let stacked = if self.scenes[0].is_about_traffic() { traffic::room::SIDES_STACKED } else { STACKED };
-        panels(room, self.key(room).1, stacked)
+        let table = self.height_of_table(view, room.width);
+        let panels = panels(Size { height: room.height - table, ..room }, self.key(room).1, stacked);
+        let is_legible =
+            |panel: &Rect| panel.size.width >= LEAST_PANEL.width && panel.size.height >= LEAST_PANEL.height;
+        panels.into_iter().filter(|panel| table == 0.0 || is_legible(panel)).collect()
     }
 
     fn draw_heading(&self, shown: StageView, side: usize, panel: Rect, canvas: &mut Canvas) {
@@ -244,7 +276,7 @@ impl<'a> Pair<'a> {
         [self.base(view, room), self.still(view, room), self.moving(view, room)].concat()
     }
 
-    /// Its text alternative: a line for each side.
+    /// Its text alternative: the scoreboard, if it has one, and a line for each side.
     #[must_use]
     pub fn describe(&self, view: StageView) -> Vec<String> {
         let line = |side: usize| {
@@ -254,7 +286,9 @@ impl<'a> Pair<'a> {
                 view.describe(&Scene { side: Some(side), ..self.scenes[side] }).join(" ")
             )
         };
-        vec![line(0), line(1)]
+        let names = self.names.each_ref().map(ToString::to_string);
+        let scores = self.scoreboard.map(|board| board.describe(&names).join(" "));
+        scores.into_iter().chain([line(0), line(1)]).collect()
     }
 
     /// The caption and the text alternative as one text.
@@ -282,10 +316,10 @@ impl<'a> Pair<'a> {
     /// The sides whose picture is neither empty nor illegible when the pair has the size `room`, each with the size of its
     /// layout.
     fn drawn(&self, view: StageView, room: Size) -> impl Iterator<Item = (Scene<'a>, Size)> {
-        let [panel, _] = self.panels(room.before_scaling(slide_scale(room)));
-        let room = inside(panel).size;
+        let panels = self.panels(view, room.before_scaling(slide_scale(room)));
         let scenes = self.scenes;
-        (0..2).filter_map(move |side| {
+        panels.into_iter().enumerate().filter_map(move |(side, panel)| {
+            let room = inside(panel).size;
             let scene = Scene { side: Some(side), ..scenes[side] };
             let scale = scale_of(view, &scene, room)?;
             view.empty(&scene).is_none().then_some((scene, room.before_scaling(scale)))
@@ -307,7 +341,7 @@ impl<'a> Pair<'a> {
         layer: fn(StageView, &Scene<'_>, Size) -> Vec<Mark>,
     ) -> Vec<Mark> {
         let mut all = Vec::new();
-        for (side, panel) in self.panels(room).into_iter().enumerate() {
+        for (side, panel) in self.panels(view, room).into_iter().enumerate() {
             let scene = Scene { side: Some(side), ..self.scenes[side] };
             let room = inside(panel);
             let Some(scale) = scale_of(view, &scene, room.size).filter(|_| view.empty(&scene).is_none())

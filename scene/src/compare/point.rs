@@ -5,18 +5,16 @@ use super::difference::{
     same, shares, speeds, too_soon, topic,
 };
 use super::hindsight::untried_fault;
-use super::remarks::{
-    as_clause, one_sided_loss, one_sided_resurrection, one_sided_slow_requests, stale_copies_left,
-};
+use super::remarks::{one_sided_loss, one_sided_resurrection};
+use super::scoreboard::{Measure, Row, Scoreboard, exceeds_chance};
 use super::sides::Side;
-use super::traffic::Counted;
 use super::{Extent, Stop};
 use crate::facts::answer::Flaw;
+use crate::facts::load::counted_since;
+use crate::facts::totals::TrafficHarm;
 use crate::narration::narrate::Sentence;
 use crate::narration::{label, text};
-use crate::story::rows::is_lesson;
-use ringside_sim::guarantee::Settings;
-use ringside_sim::{Op, Recording, Versus};
+use ringside_sim::{Act, Op, OpOutcome, Recording, Versus};
 
 /// The conclusion of a comparison: how its sides differ, or that they do not.
 #[derive(Debug)]
@@ -25,8 +23,8 @@ pub(super) struct Point {
     pub(super) stop: usize,
     pub(super) sentence: Sentence,
     pub(super) shows: Difference,
-    /// The sentence of the last stop, if that shows the counts of a workload.
-    pub(super) counts: Option<Sentence>,
+    /// The scoreboard of the last stop, if that shows the counts of a workload.
+    pub(super) scoreboard: Option<Scoreboard>,
     /// Whether the sentence names a write that only one side loses, in a story without a workload.
     pub(super) tells_loss: bool,
     /// The name of each side, made of the settings that differ.
@@ -67,6 +65,7 @@ impl Point {
         extent: &Extent,
         versus: &Versus,
         omitted: usize,
+        scoreboard: Option<Scoreboard>,
     ) -> Self {
         let names = Side::both(runs[0], extent, versus);
         let last = stops.len() - 1;
@@ -75,33 +74,43 @@ impl Point {
         let evidence = Evidence { runs, stops, extent, names: &names, checked };
         let untried = extent.is_manual.then(|| untried_fault(runs[0], extent.ends)).flatten();
         let caveats = evidence.caveats(versus, omitted);
-        let counted = Counted::of(runs, ends, extent);
         let has_other_point = evidence.answer().is_some() || extent.is_counterexample;
+        let mut scoreboard = scoreboard.filter(|board| !evidence.is_filler(board));
         let mut tells_loss = false;
-        let Finding { stop, sentence, differs } = if let Some(counted) = &counted
-            && (counted.has_own_point() || counted.is_partial() || !has_other_point)
+        let Finding { stop, sentence, differs } = if let Some(board) = &scoreboard
+            && (!has_other_point || evidence.has_point_of_its_own(board))
         {
-            evidence.of_counts(counted, untried.iter().chain(&caveats))
+            Finding { stop: last, sentence: of_scoreboard(), differs: board.differs() }
         } else {
             let mut finding = evidence.of_requests(untried.as_deref());
-            tells_loss = counted.is_none() && evidence.add_loss(&mut finding);
-            let untried = untried.filter(|_| finding.differs || counted.is_some());
-            let sentence = untried.iter().chain(&caveats).fold(finding.sentence, |all, more| all.and(more));
+            tells_loss = scoreboard.is_none() && evidence.add_loss(&mut finding);
+            let untried = untried.iter().filter(|_| finding.differs || scoreboard.is_some());
+            let sentence = untried.chain(&caveats).fold(finding.sentence, |all, more| all.and(more));
             Finding { sentence, ..finding }
         };
-        let counts = counted
-            .filter(|counted| !counted.is_filler(runs[0], extent))
-            .map(|counted| if stop == last { sentence.clone() } else { counted.sentence(&names, &[]) });
+        if let Some(board) = &mut scoreboard {
+            let earlier = (counted_since(runs[0], ends[0]) > 0)
+                .then(|| "Only the latest traffic is compared.".to_owned());
+            let luck = board
+                .fresh_by_luck
+                .map(|side| format!("Fresh reads are not guaranteed with {}.", names[side]));
+            board.caveats = luck.into_iter().chain(untried).chain(caveats).chain(earlier).collect();
+        }
         let has_speeds = |ops| evidence.alarm().is_none() && speeds(ops, &names).is_some();
         let shows = if differs {
             Difference::Outcome
-        } else if counts.is_some() || stops[stop].ops(runs).is_some_and(has_speeds) {
+        } else if scoreboard.is_some() || stops[stop].ops(runs).is_some_and(has_speeds) {
             Difference::Speed
         } else {
             Difference::None
         };
-        Self { stop, sentence, shows, counts, tells_loss, names }
+        Self { stop, sentence, shows, scoreboard, tells_loss, names }
     }
+}
+
+/// The caption beside a scoreboard, which has all that there is to conclude.
+pub(super) fn of_scoreboard() -> Sentence {
+    Sentence::new("The same workload under other settings.", "")
 }
 
 impl<'a> Evidence<'a> {
@@ -114,11 +123,12 @@ impl<'a> Evidence<'a> {
         [0, 1].map(|side| Flaw::of(self.runs[side], ops[side]))
     }
 
-    /// The first request with other flaws, or else with other answers.
+    /// The first request with other flaws, or else with other answers. During a workload, what a get returns depends on timing.
     fn answer(&self) -> Option<(usize, [&'a Op; 2])> {
         let flawed =
             self.requests().find(|(_, ops)| matches!(self.flaws(*ops), [left, right] if left != right));
-        flawed.or_else(|| self.requests().find(|(_, ops)| differs(self.runs, *ops)))
+        let mut at_rest = self.requests().filter(|(_, ops)| !self.runs[0].is_under_load(ops[0].start_at));
+        flawed.or_else(|| at_rest.find(|(_, ops)| differs(self.runs, *ops)))
     }
 
     /// The first request that is flawed on the left side.
@@ -141,33 +151,59 @@ impl<'a> Evidence<'a> {
         .collect()
     }
 
-    fn of_counts<'s>(&self, counted: &Counted, caveats: impl Iterator<Item = &'s String>) -> Finding {
-        let Self { runs, names, checked, .. } = *self;
-        // Where gets are stale, it is luck which of the other properties they violate.
-        let is_uncounted = |claim| !counted.speaks_for(claim);
-        let property = counted.is_calm().then(|| one_sided_property(runs, checked, is_uncounted)).flatten();
-        let is_explained = property.is_some_and(|(claim, side)| {
-            let is_guaranteed = |side: usize| {
-                let then = runs[side].snapshot(checked[side]);
-                Settings::at(runs[side].setup(), &then, &then.config).guarantee(claim).is_given()
-            };
-            is_guaranteed(1 - side) && !is_guaranteed(side)
-        });
-        let violation = property.map(|(claim, side)| {
-            let luck = if is_explained { "" } else { ", which may be chance" };
-            format!("only the run with {} violates “{}”{luck}", names[side], text::property(claim))
-        });
-        let further = violation.or_else(|| Some(as_clause(&shares(runs, checked, names)?.lead)));
-        let ends = self.stops[self.stops.len() - 1].spots.map(|spot| spot.position);
-        let of_rows =
-            [stale_copies_left, one_sided_slow_requests].into_iter().filter(|_| !is_lesson(runs[0]));
-        let remarks: Vec<String> = of_rows
-            .filter_map(|remark| remark(runs, ends, names))
-            .chain(further)
-            .chain(caveats.map(|it| as_clause(it)))
-            .collect();
-        let differs = counted.differs() || is_explained;
-        Finding { stop: self.stops.len() - 1, sentence: counted.sentence(names, &remarks), differs }
+    /// The numbers of failed or stale requests of the workloads alone; `None` for a row about anything else.
+    fn of_workloads(&self, measure: Measure, counts: [usize; 2]) -> Option<[usize; 2]> {
+        let is_counted: fn(&Recording, &Op) -> bool = if measure == Measure::Harm(TrafficHarm::Failures) {
+            |_, op| op.end.as_ref().is_some_and(|end| end.outcome != OpOutcome::Ok)
+        } else if measure == Measure::Harm(TrafficHarm::StaleGets) {
+            Recording::is_stale
+        } else {
+            return None;
+        };
+        let ends = self.stops[self.stops.len() - 1].spots;
+        Some([0, 1].map(|side| {
+            let run = self.runs[side];
+            let end = ends[side].position;
+            let since = counted_since(run, end);
+            let scripted =
+                run.trace().requests().iter().filter(|op| !op.is_of_workload() && op.start_at > since);
+            counts[side] - scripted.filter(|op| op.end_by(end).is_some() && is_counted(run, op)).count()
+        }))
+    }
+
+    /// Whether a scoreboard has something that no scripted request shows: lost or returning data, or a difference in harm.
+    fn has_point_of_its_own(&self, board: &Scoreboard) -> bool {
+        board.rows().iter().filter_map(|row| Some((row.measure, row.counts()?))).any(|(measure, counts)| {
+            let counts = self.of_workloads(measure, counts).unwrap_or(counts);
+            let differ = (counts[0] == 0) != (counts[1] == 0) || exceeds_chance(counts);
+            matches!(measure, Measure::Harm(TrafficHarm::LostWrites | TrafficHarm::Resurrection))
+                || differ && !is_harmless(measure)
+        })
+    }
+
+    /// Whether the workload only fills the store for a later repair or membership change, which is then the story's point.
+    fn is_filler(&self, board: &Scoreboard) -> bool {
+        let left = self.runs[0];
+        let Some(end) = self.extent.load(left).and_then(|period| period.ends) else { return false };
+        let moves_data = |act: &Act| {
+            matches!(
+                act,
+                Act::Repair(_) | Act::Join(_) | Act::Leave(_) | Act::Remove(_) | Act::Replace { .. }
+            )
+        };
+        let mut later =
+            left.trace().acts().filter(|(position, _)| (end..=self.extent.ends).contains(position));
+        let shows_nothing = |row: &Row| match row.counts() {
+            Some([left, right]) if row.measure == Measure::Harm(TrafficHarm::StaleCopies) => {
+                left == right || row.is_within_chance
+            }
+            Some(counts) => {
+                is_harmless(row.measure) || self.of_workloads(row.measure, counts) == Some([0; 2])
+            }
+            None => true,
+        };
+        board.rows().iter().all(shows_nothing)
+            && later.any(|(_, event)| matches!(event.act(), Some(act) if moves_data(act)))
     }
 
     /// `untried` is the sentence about a fault that no request has met.
@@ -184,7 +220,7 @@ impl<'a> Evidence<'a> {
                 sentence.and(&head_start(runs, ops, flaws, names).unwrap_or_default())
             });
             (at, sentence, true)
-        } else if let Some((claim, side)) = one_sided_property(runs, checked, |_| true) {
+        } else if let Some((claim, side)) = one_sided_property(runs, checked) {
             let lead = format!("Only one side violates “{}”.", text::property(claim));
             let rest = format!("It is violated with {}, but not with {}.", names[side], names[1 - side]);
             (last, Sentence::new(lead, rest), true)
@@ -194,6 +230,8 @@ impl<'a> Evidence<'a> {
             (at, Sentence::new("No difference for clients.", on_both_sides(runs[0], ops[0])), false)
         } else if let Some(sentence) = shares(runs, checked, names) {
             (last, sentence, false)
+        } else if self.extent.load(runs[0]).is_some() {
+            (last, Sentence::new("No request fails or is stale on either side.", ""), false)
         } else {
             let gap = |ops: &[&Op; 2]| latency(ops[0]).as_micros().abs_diff(latency(ops[1]).as_micros());
             let slowest = self.requests().max_by_key(|(_, ops)| gap(ops));
@@ -229,4 +267,9 @@ impl<'a> Evidence<'a> {
         *finding = Finding { stop, sentence, differs: finding.differs || !self.extent.is_counterexample };
         true
     }
+}
+
+/// Whether a count is of something that no client has suffered from.
+const fn is_harmless(measure: Measure) -> bool {
+    matches!(measure, Measure::SiblingGets | Measure::Harm(TrafficHarm::StaleCopies))
 }

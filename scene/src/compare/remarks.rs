@@ -1,12 +1,7 @@
-//! What a comparison's sentence adds to its main point, whether that is about counts or about one request.
+//! The harm to data that only one side of a comparison has, in a story without a workload.
 
-use super::gaps::exceeds_chance;
 use super::sides::Side;
 use crate::facts::loss::Loss;
-use crate::facts::series::last_sample;
-use crate::facts::slow_requests::SlowRequests;
-use crate::narration::text::grouped;
-use crate::narration::traffic;
 use crate::{Selection, View};
 use ringside_sim::{Op, Recording};
 
@@ -50,49 +45,8 @@ pub(super) fn one_sided_resurrection(
     (left != right).then(|| format!("deleted data comes back only with {}", names[usize::from(right)]))
 }
 
-/// Names the side whose slow requests are those of a slow node, as a clause, if many more are as slow on the other side.
-pub(super) fn one_sided_slow_requests(
-    runs: [&Recording; 2],
-    positions: [u64; 2],
-    names: &[Side; 2],
-) -> Option<String> {
-    (0..2).find_map(|side| {
-        let slow = SlowRequests::of(runs[side], positions[side])?;
-        let other = slow.count_in(runs[1 - side], positions[1 - side]);
-        (other > slow.all && exceeds_chance([slow.all, other])).then(|| {
-            let whose = traffic::slow_requests(runs[side].setup(), &slow);
-            let [own, other] = [slow.all, other].map(grouped);
-            let [name, other_name] = [&names[side], &names[1 - side]];
-            format!(
-                "with {name}, {whose} ({own} took over {}, against {other} with {other_name})",
-                slow.limit
-            )
-        })
-    })
-}
-
-/// Names the side with more stale copies at the workload's end, as a clause, unless chance can explain that. No get need have met them.
-pub(super) fn stale_copies_left(
-    runs: [&Recording; 2],
-    positions: [u64; 2],
-    names: &[Side; 2],
-) -> Option<String> {
-    let snapshots = [0, 1].map(|side| runs[side].snapshot(positions[side]));
-    let selection = &Selection::default();
-    let views = [0, 1].map(|side| {
-        let snapshot = &snapshots[side];
-        View { recording: runs[side], snapshot, position: snapshot.position, now: snapshot.at, selection }
-    });
-    let [left, right] = [0, 1].map(|side| last_sample(&views[side], Some(&views[1 - side])));
-    let counts = [left?.stale, right?.stale];
-    let side = usize::from(counts[1] > counts[0]);
-    let [own, other] = [side, 1 - side].map(|side| grouped(counts[side]));
-    exceeds_chance(counts)
-        .then(|| format!("the workload leaves {own} stale copies with {} (against {other})", names[side]))
-}
-
 /// A sentence as a part of another one. It must not begin with a name.
-pub(super) fn as_clause(sentence: &str) -> String {
+fn as_clause(sentence: &str) -> String {
     let mut letters = sentence.trim_end_matches('.').chars();
     letters.next().map(|first| first.to_ascii_lowercase()).into_iter().chain(letters).collect()
 }

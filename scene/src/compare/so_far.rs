@@ -60,6 +60,8 @@ impl StepsSoFar {
             look(&Pair {
                 view: self.view,
                 has_authors_titles: true,
+                // The lesson's own text draws the conclusion.
+                scoreboard: None,
                 ..pair.presented(Presentation::default())
             })
         })

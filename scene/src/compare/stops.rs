@@ -81,7 +81,7 @@ pub(super) fn await_losses(left: &Recording, twin: &mut Twin, last: &mut Stop) {
     let position = last_harm(&ahead, last.spots[1].position, end);
     // A story turns to its lost writes only once its run is over.
     if position > last.spots[1].position || ahead.losses(&ahead.snapshot(end)).lost > 0 {
-        twin.finish();
+        twin.finish(most_events(left));
         last.spots[1] = spot(twin.run(), position.min(twin.run().len()));
     }
 }

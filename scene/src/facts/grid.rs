@@ -1,6 +1,6 @@
 //! The *grid* of a workload's timeline: the equal stretches of time, called *bars*, that all its rows share.
 
-use super::load::Schedule;
+use super::load::{Schedule, final_count};
 use crate::View;
 use ringside_core::{Span, Time};
 use std::ops::Range;
@@ -71,7 +71,7 @@ impl Grid {
     pub(crate) fn recent(&self, view: &View<'_>) -> Option<Range<u64>> {
         let bars = (RECENT.as_micros() / self.step.as_micros()).max(2);
         let begun = (self.ended_by(view.snapshot.at) + 1).min(self.bars);
-        view.is_under_load().then(|| begun.saturating_sub(bars)..begun)
+        (view.is_under_load() && final_count(view).is_none()).then(|| begun.saturating_sub(bars)..begun)
     }
 
     /// The times at which a shorter axis was full, before it doubled.

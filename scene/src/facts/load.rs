@@ -132,6 +132,18 @@ pub(crate) fn shown_since(view: &View<'_>) -> u64 {
     counted_since(view.recording, view.position)
 }
 
+/// Whether nothing follows this position, and not only because of the memory limit.
+pub(crate) fn is_end_of_run(recording: &Recording, position: u64) -> bool {
+    position == recording.len() && recording.story_is_over() && !recording.is_cut_short()
+}
+
+/// The position from which the count of a view's workloads is final, if the view has reached it: that of their last answer, or the end
+/// of a run that ends before it.
+pub(crate) fn final_count(view: &View<'_>) -> Option<u64> {
+    let last_answer = view.load_period()?.ends.filter(|end| *end <= view.position);
+    last_answer.or_else(|| is_end_of_run(view.recording, view.position).then_some(view.position))
+}
+
 /// Whether a workload has yet to send requests at a position, so that a count there is not the whole story's.
 pub(crate) fn has_more_to_send(recording: &Recording, position: u64, now: Time) -> bool {
     let trace = recording.trace();
@@ -142,15 +154,21 @@ pub(crate) fn has_more_to_send(recording: &Recording, position: u64, now: Time) 
             |(_, event)| matches!(event.what, What::Act { step: Some(step), .. } if step as usize == index),
         )
     };
-    let is_over = recording.story_is_over() && !recording.is_cut_short() && position == recording.len();
+    let is_over = is_end_of_run(recording, position);
     let mut steps = recording.scenario().steps.iter().enumerate();
-    recording.is_under_load(position) && now < schedule.times().end
+    recording.is_under_load(position) && schedule.0.iter().any(|it| now < it.times.end && now <= it.last)
         || !is_over && steps.any(|(index, step)| matches!(step.act, Act::Workload(_)) && !is_begun(index))
 }
 
 /// The workloads of a story, whether or not they have begun.
 pub(crate) fn workloads(recording: &Recording) -> impl Iterator<Item = &Workload> {
     actions(recording).filter_map(|act| if let Act::Workload(load) = act { Some(load) } else { None })
+}
+
+/// The number of requests that the workloads of a story plan to send.
+#[must_use]
+pub fn planned_requests(recording: &Recording) -> u64 {
+    workloads(recording).map(Workload::operations).sum()
 }
 
 /// The workloads that have begun by a position.

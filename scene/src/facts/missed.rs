@@ -1,10 +1,11 @@
 //! The writes that a node has missed when it comes back, and what brings them to it. These functions look at every key, so a caller
 //! keeps their results.
 
+use super::succeeded;
 use super::writes::{includes, made, newest};
 use ringside_core::version::Rules;
 use ringside_core::{Content, Key, NodeId, Note, RequestId, Siblings};
-use ringside_sim::{Act, Cursor, NodeSnapshot, Op, OpOutcome, Recording, Snapshot};
+use ringside_sim::{Act, Cursor, NodeSnapshot, Op, Recording, Snapshot};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The number of a key's last writes that a [`StaleCopy`] is checked for. Older ones have been superseded, unless as many are siblings.
@@ -43,7 +44,7 @@ pub(crate) fn missed_at(recording: &Recording, position: u64) -> Vec<Missed> {
 pub(crate) struct StaleCopy {
     node: NodeId,
     missed: (Key, Siblings),
-    /// The writes that it lacks, of those that were acknowledged over a timeout ago.
+    /// The newest acknowledged writes of the key that were not on their way to the node.
     due: Vec<RequestId>,
 }
 
@@ -51,18 +52,15 @@ impl StaleCopy {
     /// Those of the running nodes that the action at a position has brought back.
     pub(crate) fn all_at(recording: &Recording, position: u64) -> Vec<Self> {
         let now = recording.snapshot(position);
-        let timeout = recording.shortest_timeout(position);
-        let is_due = |op: &&Op| {
-            let end = op.end_by(position).filter(|end| end.outcome == OpOutcome::Ok);
-            op.is_preloaded() || end.is_some_and(|end| now.at.since(end.at) > timeout)
-        };
-        let mut due: BTreeMap<&Key, Vec<RequestId>> = BTreeMap::new();
-        for write in recording.trace().ops().iter().filter(|op| op.kind.is_write()).filter(is_due) {
-            due.entry(&write.key).or_default().push(write.request);
+        let is_acknowledged = |op: &&Op| op.kind.is_write() && (op.is_preloaded() || succeeded(op, position));
+        let mut writes: BTreeMap<&Key, Vec<&Op>> = BTreeMap::new();
+        for write in recording.trace().ops().iter().filter(is_acknowledged) {
+            writes.entry(&write.key).or_default().push(write);
         }
         let copy = |node, missed: (Key, Siblings)| {
-            let newest = due.get(&missed.0).into_iter().flatten().rev().take(NEWEST_WRITES);
-            Self { node, due: newest.copied().collect(), missed }
+            let newest = writes.get(&missed.0).into_iter().flatten().rev();
+            let due = newest.filter(|write| !recording.is_on_its_way(write, node, position, now.at));
+            Self { node, due: due.take(NEWEST_WRITES).map(|write| write.request).collect(), missed }
         };
         let all = missed_at(recording, position).into_iter();
         let copies = all.flat_map(|(node, keys)| keys.into_iter().map(move |missed| copy(node, missed)));

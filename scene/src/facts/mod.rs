@@ -52,7 +52,7 @@ pub(crate) mod stale;
 pub(crate) mod swap;
 pub(crate) mod tally;
 pub(crate) mod timing;
-pub(crate) mod toll;
+pub(crate) mod totals;
 pub(crate) mod transit;
 pub(crate) mod updates;
 pub(crate) mod versions;

@@ -4,7 +4,7 @@ use super::grid::Grid;
 use super::incidents;
 use super::load::Schedule;
 use super::series::{RequestKind, Series};
-use super::toll::MEDIAN;
+use super::totals::MEDIAN;
 use crate::View;
 use ringside_core::Span;
 use ringside_core::order::sort;

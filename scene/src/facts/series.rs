@@ -1,10 +1,11 @@
 //! What a workload's timeline has for each bar: the latencies of its puts and gets, and the stale copies at its end.
 
 use super::grid::Grid;
-use super::load::shown_since;
-use super::toll::{MEDIAN, TAIL};
+use super::load::{final_count, shown_since};
+use super::totals::{MEDIAN, TAIL};
 use crate::View;
 use ringside_core::{Span, Time};
+use ringside_sim::slices::end_of_slice;
 use ringside_sim::traffic::{CopySample, Latencies, LatencyBuckets, Requests, Traffic};
 use std::ops::Range;
 use std::sync::Arc;
@@ -154,17 +155,19 @@ impl Latency {
     }
 }
 
-/// The last of the samples that a [`Series`] would have, without taking the others.
-pub(crate) fn last_sample(view: &View<'_>, opposite: Option<&View<'_>>) -> Option<CopySample> {
-    let edge = sampled_edges(view, &Grid::of(view, opposite)?).pop()?;
-    view.recording.copy_samples(&[just_before(edge)]).pop()
+/// Takes the samples of a [`Series`] in slices, and returns the last. The run keeps them, so that a picture need not replay it.
+pub(crate) async fn take_samples(view: &View<'_>, opposite: &View<'_>) -> Option<CopySample> {
+    let mut last = None;
+    for edge in sampled_edges(view, &Grid::of(view, Some(opposite))?) {
+        last = view.recording.copy_samples(&[just_before(edge)]).pop();
+        end_of_slice().await;
+    }
+    last
 }
 
 /// The times of [`Series::copies`].
 fn sampled_edges(view: &View<'_>, grid: &Grid) -> Vec<Time> {
-    let period = view.load_period();
-    let last_answer = period.and_then(|it| it.ends).filter(|end| *end <= view.position);
-    let mut edges: Vec<Time> = match last_answer.map(|position| view.trace().time_of(position)) {
+    let mut edges: Vec<Time> = match final_count(view).map(|position| view.trace().time_of(position)) {
         Some(end) => (0..=grid.bars).map(|bar| grid.edge(bar).min(end)).collect(),
         None => (0..=grid.ended_by(view.snapshot.at)).map(|bar| grid.edge(bar)).collect(),
     };

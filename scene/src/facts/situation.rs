@@ -5,6 +5,7 @@
 
 use super::cause::Reach;
 use super::series::RequestKind;
+use super::totals::TrafficHarm;
 use crate::View;
 use ringside_core::{Kind, Level, NodeId, Quorum, Span, Time};
 use ringside_sim::check::Staleness;
@@ -13,6 +14,8 @@ use ringside_sim::{Act, NodeState, Op, OpOutcome, Slice};
 
 /// A failure that has no lasting cause is news for this long, which is the time to read about it.
 const RECENT_FAILURE: Span = Span::from_secs(2);
+/// The longest time for which the caption of a partition waits for its effects.
+const FIRST_EFFECTS: Span = Span::from_secs(1);
 /// The number of requests after an action from which the usual course of a request is concluded.
 const SAMPLE: usize = 200;
 
@@ -20,7 +23,8 @@ pub(crate) struct Situation<'a> {
     /// The latest action other than a request, with its position. `None` if that was before this workload.
     pub(crate) action: Option<(u64, &'a Act)>,
     pub(crate) trouble: Option<Trouble>,
-    pub(crate) harm: Option<Harm<'a>>,
+    /// Why the requests meet the gravest harm that they have met since that action.
+    pub(crate) cause: Option<Cause<'a>>,
     /// How the requests get by; `None` until one that is going to time out would have done so, and if that is not known.
     pub(crate) course: Option<Course>,
 }
@@ -36,7 +40,10 @@ pub(crate) enum Trouble {
     Slow(Vec<NodeId>),
 }
 
-pub(crate) enum Harm<'a> {
+/// The cause of a split brain, of failures or of stale gets, as far as the run shows it.
+pub(crate) enum Cause<'a> {
+    /// Both sides of the partition have written a key. Their quorums could not be disjoint without fallbacks.
+    SplitBrain { needs_fallbacks: bool },
     /// Requests of this kind, or else of both, fail because fewer than `need` of the nodes that would count can be reached.
     NoQuorum { kind: Option<RequestKind>, need: u32, has_fallbacks: bool },
     /// Requests fail because no member runs.
@@ -59,7 +66,7 @@ pub(crate) enum Course {
     Fallbacks,
     /// They have, and only requests that a node was handling when it stopped have failed.
     FallbacksAfterLosses,
-    /// They have, but only after gets had timed out at replicas that were [not suspected yet](Harm::Undetected).
+    /// They have, but only after gets had timed out at replicas that were [not suspected yet](Cause::Undetected).
     FallbacksAfterTimeouts,
     /// The only failures were of requests that a node was handling when it stopped.
     LostInFlight,
@@ -85,14 +92,8 @@ impl<'a> Situation<'a> {
         let requests =
             Requests { view, since, ops: begun.range(begun.partition_point(|op| op.start_at <= since)..) };
         let trouble = Trouble::of(view);
-        let harm = match requests.failure(trouble.as_ref()) {
-            // The stale gets of a partition last, and would take turns with its first timeouts.
-            Some(Harm::Undetected) if trouble == Some(Trouble::Partition) => {
-                requests.stale_get().or(Some(Harm::Undetected))
-            }
-            failure => failure.or_else(|| requests.stale_get()),
-        };
-        Self { action, harm, course: requests.course(trouble.as_ref()), trouble }
+        let cause = TrafficHarm::ALL.into_iter().find_map(|harm| requests.cause_of(harm, trouble.as_ref()));
+        Self { action, cause, course: requests.course(trouble.as_ref()), trouble }
     }
 }
 
@@ -139,15 +140,59 @@ impl<'a> Requests<'_, 'a> {
         op.end_by(self.view.position).is_some_and(|end| end.outcome != OpOutcome::Ok)
     }
 
-    fn failure(&self, trouble: Option<&Trouble>) -> Option<Harm<'a>> {
+    fn cause_of(&self, harm: TrafficHarm, trouble: Option<&Trouble>) -> Option<Cause<'a>> {
+        let is_split = trouble == Some(&Trouble::Partition);
+        let cause = match harm {
+            TrafficHarm::SplitBrain if is_split => self.split_brain(),
+            TrafficHarm::Failures => match self.failure(trouble)? {
+                // The stale gets of a partition last, and would take turns with its first timeouts.
+                Cause::Undetected if is_split => self.stale_get().or(Some(Cause::Undetected)),
+                failure => Some(failure),
+            },
+            TrafficHarm::StaleGets => self.stale_get(),
+            // The caption names harm to data without a cause. The last two are known only at a workload's end.
+            TrafficHarm::LostWrites
+            | TrafficHarm::Resurrection
+            | TrafficHarm::SplitBrain
+            | TrafficHarm::Unanswered
+            | TrafficHarm::StaleCopies => None,
+        };
+        // The first of these would give way to a split brain before it could be read.
+        let is_early = is_split && !self.has_settled();
+        cause.filter(|it| {
+            !(is_early
+                && matches!(it, Cause::SplitBrain { .. } | Cause::Undetected | Cause::StaleAcrossPartition))
+        })
+    }
+
+    fn split_brain(&self) -> Option<Cause<'a>> {
+        let View { recording, position, snapshot, .. } = *self.view;
+        let needs_fallbacks = has_plain_quorums(self.view)
+            && snapshot.config.quorum == Quorum::Sloppy
+            && 2 * self.need(RequestKind::Puts) > snapshot.replicas();
+        (recording.split_brain_between(self.since, position).keys > 0)
+            .then_some(Cause::SplitBrain { needs_fallbacks })
+    }
+
+    /// The time by which the first requests would have timed out.
+    fn settled(&self) -> Option<Time> {
+        Some(self.all().next()?.start + self.view.snapshot.config.timeout.times(2))
+    }
+
+    fn has_settled(&self) -> bool {
+        let soon = self.all().next().map(|first| first.start + FIRST_EFFECTS);
+        self.settled().min(soon).is_some_and(|settled| settled <= self.view.snapshot.at)
+    }
+
+    fn failure(&self, trouble: Option<&Trouble>) -> Option<Cause<'a>> {
         let failed = || self.all().filter(|op| self.has_failed(op));
         let latest = failed().next_back()?;
         if !self.view.snapshot.plan.members().iter().any(|node| self.view.runs(*node)) {
-            return Some(Harm::NoNode);
+            return Some(Cause::NoNode);
         }
         if !matches!(trouble, Some(Trouble::Partition | Trouble::Stopped(_))) || !has_plain_quorums(self.view)
         {
-            return Some(Harm::Failures);
+            return Some(Cause::Failures);
         }
         let is_at_paused_node = |op: &Op| self.view.state(handler(op)) == NodeState::Paused;
         let blocked = failed().take(SAMPLE).find(|op| self.lacks_quorum(op));
@@ -155,13 +200,13 @@ impl<'a> Requests<'_, 'a> {
             return Some(self.no_quorum(blocked));
         }
         if failed().take(SAMPLE).any(is_at_paused_node) {
-            return Some(Harm::AtPausedNode);
+            return Some(Cause::AtPausedNode);
         }
         if !failed().take(SAMPLE).all(|op| self.has_waited_for_silent_replicas(op)) {
-            return Some(Harm::Failures);
+            return Some(Cause::Failures);
         }
         let ended = latest.end.as_ref().map_or(Time::ZERO, |end| end.at);
-        (self.view.snapshot.at.since(ended) < RECENT_FAILURE).then_some(Harm::Undetected)
+        (self.view.snapshot.at.since(ended) < RECENT_FAILURE).then_some(Cause::Undetected)
     }
 
     fn level(&self, kind: RequestKind) -> Level {
@@ -187,12 +232,12 @@ impl<'a> Requests<'_, 'a> {
     }
 
     /// The harm that a blocked request shows. With different quorums, the larger one fails more keys, so only that is told.
-    fn no_quorum(&self, blocked: &Op) -> Harm<'a> {
+    fn no_quorum(&self, blocked: &Op) -> Cause<'a> {
         let [puts, gets] = RequestKind::ALL.map(|kind| self.need(kind));
         let larger = if puts > gets { RequestKind::Puts } else { RequestKind::Gets };
         let has = |kind| self.all().take(SAMPLE).any(|op| kind_of(op) == kind);
         let kind = if has(larger) { larger } else { kind_of(blocked) };
-        Harm::NoQuorum {
+        Cause::NoQuorum {
             kind: (puts != gets).then_some(kind),
             need: self.need(kind),
             has_fallbacks: self.view.snapshot.config.quorum == Quorum::Sloppy,
@@ -207,7 +252,7 @@ impl<'a> Requests<'_, 'a> {
             && sent.any(|it| it.message.kind() == Kind::Read && !self.view.snapshot.reachable(it.from, it.to))
     }
 
-    fn stale_get(&self) -> Option<Harm<'a>> {
+    fn stale_get(&self) -> Option<Cause<'a>> {
         let View { recording, position, .. } = *self.view;
         if recording.traffic_between(self.since, position).counts().stale == 0 {
             return None;
@@ -227,15 +272,15 @@ impl<'a> Requests<'_, 'a> {
             && now.config.quorum == Quorum::Sloppy
             && matches!(cause, Some(Staleness::Fallback { .. }))
         {
-            return Some(Harm::StaleAcrossPartition);
+            return Some(Cause::StaleAcrossPartition);
         }
-        Some(Harm::Stale(write, cause))
+        Some(Cause::Stale(write, cause))
     }
 
     fn course(&self, trouble: Option<&Trouble>) -> Option<Course> {
         let now = self.view.snapshot;
         let timeout = now.config.timeout;
-        let settled = self.all().next()?.start + timeout.times(2);
+        let settled = self.settled()?;
         if now.at < settled || !has_plain_quorums(self.view) {
             return None;
         }

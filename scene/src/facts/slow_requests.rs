@@ -4,7 +4,7 @@
 use super::grid::round_time;
 use super::load::counted_since;
 use super::series::RequestKind;
-use super::toll::{MEDIAN, TAIL};
+use super::totals::{MEDIAN, TAIL};
 use ringside_core::order::sort;
 use ringside_core::{NodeId, Span};
 use ringside_sim::faults::{Fault, FaultPeriod};
@@ -50,11 +50,6 @@ impl SlowRequests {
             [Some(puts), Some(_)] => of_kind(None).or(Some(puts)),
             [puts, gets] => puts.or(gets),
         }
-    }
-
-    /// How many requests of the same kind took longer than the limit in another run.
-    pub(crate) fn count_in(&self, recording: &Recording, position: u64) -> usize {
-        ended(recording, position, self.kind).filter(|(op, end)| end.at.since(op.start) > self.limit).count()
     }
 
     fn of_kind(

@@ -36,16 +36,16 @@ impl PairExtent {
         width: f64,
     ) -> Option<Self> {
         if traffic::is_in_figure(left, presentation, asked) {
-            return Some(Self::of_traffic(comparison.rows(left), width, asked));
+            let shown = asked.unwrap_or(StageView::RING);
+            let table = at_stop(comparison, left, &Story::of(left), comparison.last(), &mut |pair| {
+                pair.presented(presentation).height_of_table(shown, width)
+            });
+            return Some(Self::of_traffic(comparison.rows(left), table, width, asked));
         }
         let story = Extent::suits(left).then(|| Story::of(left))?;
         let moments = |look: &mut dyn FnMut(&Scene<'_>, StageView)| {
-            for progress in (0..=comparison.last().min(MOST_MOMENTS)).map(Progress::at) {
-                let [Spot { position, at }, _] = comparison.spots(left, progress);
-                let snapshot = &left.snapshot(position);
-                let view =
-                    View { recording: left, snapshot, position, now: at, selection: &Selection::default() };
-                comparison.show(&story, &view, progress, |pair| {
+            for stop in 0..=comparison.last().min(MOST_MOMENTS) {
+                at_stop(comparison, left, &story, stop, &mut |pair| {
                     let shown = asked.unwrap_or_else(|| pair.best_view());
                     pair.presented(presentation).sides().iter().for_each(|scene| look(scene, shown));
                 });
@@ -57,8 +57,11 @@ impl PairExtent {
     /// The extent for one moment in one view; `None` as for [`PairExtent::of_story`].
     pub(super) fn of_moment(pair: &Pair<'_>, shown: StageView, usual: Size) -> Option<Self> {
         let left = &pair.scenes()[0];
-        if pair.is_count && traffic::is_in_figure(left.view.recording, left.presentation, Some(shown)) {
-            return Some(Self::of_traffic(left.rows(), usual.width, Some(shown)));
+        if pair.scoreboard.is_some()
+            && traffic::is_in_figure(left.view.recording, left.presentation, Some(shown))
+        {
+            let table = pair.height_of_table(shown, usual.width);
+            return Some(Self::of_traffic(left.rows(), table, usual.width, Some(shown)));
         }
         let moments = |look: &mut dyn FnMut(&Scene<'_>, StageView)| {
             pair.sides().iter().for_each(|scene| look(scene, shown));
@@ -67,8 +70,9 @@ impl PairExtent {
             .then(|| Self::of(&moments, Height::OfMoment, usual, usual.width))
     }
 
-    fn of_traffic(rows: Rows, width: f64, asked: Option<StageView>) -> Self {
-        let usual = Size::new(width, traffic::room::pair_height(rows, width, asked));
+    /// `table` is the height of the scoreboard.
+    fn of_traffic(rows: Rows, table: f64, width: f64, asked: Option<StageView>) -> Self {
+        let usual = Size::new(width, traffic::room::pair_height(rows, width, asked) + table);
         Self { usual, of_side: Extent::GIVEN, frames: None }
     }
 
@@ -97,15 +101,30 @@ impl PairExtent {
     }
 }
 
-/// The marks of [`of_pair`](super::of_pair), at the size [`Pair::SIZE`].
+/// Calls `look` with both sides at a stop.
+fn at_stop<T>(
+    comparison: &Comparison,
+    left: &Recording,
+    story: &Story,
+    stop: usize,
+    look: &mut dyn FnMut(&Pair<'_>) -> T,
+) -> T {
+    let progress = Progress::at(stop);
+    let [Spot { position, at }, _] = comparison.spots(left, progress);
+    let snapshot = &left.snapshot(position);
+    let view = View { recording: left, snapshot, position, now: at, selection: &Selection::default() };
+    comparison.show(story, &view, progress, look)
+}
+
+/// The marks of a comparison's figure, and its size. That is [`Pair::SIZE`], unless the figure has to grow to have everything.
 #[must_use]
-pub fn pair_marks(pair: &Pair<'_>, shown: StageView) -> Vec<Mark> {
-    framed(pair, shown, Pair::SIZE, None, "").0
+pub fn pair_marks(pair: &Pair<'_>, shown: StageView) -> (Vec<Mark>, Size) {
+    framed(pair, shown, Pair::SIZE, PairExtent::of_moment(pair, shown, Pair::SIZE).as_ref(), "")
 }
 
 /// The marks and the size of a comparison with the texts around it. Without an author's `caption`, it gets its own sentence if that has
-/// the counts of a workload, a write that only one side loses, or two durations that the view does not draw or explain. A small picture has no
-/// room for it, and gets only the lead about such a write. A count that is cut short says so in any case.
+/// a write that only one side loses, or two durations that the view does not draw or explain. A small picture has no room for it, and
+/// gets only the lead about such a write.
 pub(super) fn framed(
     pair: &Pair<'_>,
     shown: StageView,
@@ -113,14 +132,12 @@ pub(super) fn framed(
     extent: Option<&PairExtent>,
     caption: &str,
 ) -> (Vec<Mark>, Size) {
-    let shows_count = shown.draws_traffic();
     let has_room = extent.is_some() || size.height >= Pair::SIZE.height && !is_narrow(size);
     let lacks_durations =
         pair.compares_durations && [StageView::RING, StageView::DATACENTERS].contains(&shown);
-    let needs_sentence = pair.is_count && shows_count || lacks_durations || pair.tells_loss;
+    let needs_sentence = lacks_durations || pair.tells_loss;
     let sentence = (needs_sentence && has_room && caption.is_empty()).then(|| pair.caption(shown).whole());
-    let is_untold =
-        (pair.is_partial && shows_count || pair.tells_loss && caption.is_empty()) && sentence.is_none();
+    let is_untold = pair.tells_loss && caption.is_empty() && sentence.is_none();
     let notice = if is_untold { Styled::parse(&pair.caption(shown).lead) } else { Styled::default() };
     let frame = Frame::new(&pair.scenes()[0], &notice, sentence.as_deref().unwrap_or(caption), size);
     if let Some(extent) = extent {

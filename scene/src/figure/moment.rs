@@ -3,6 +3,8 @@
 mod changes;
 mod workloads;
 
+pub use workloads::simulate_for_moment;
+
 use super::rest;
 use crate::facts::exchange::Exchange;
 use crate::facts::{is_uneventful, news};
@@ -26,9 +28,10 @@ const MAX_CANDIDATES: usize = 16;
 /// suspicion, a failed request, a repair by anti-entropy, siblings, a stored hint, a read repair, a get that asked a further replica,
 /// a detected failure, an answer. Acks that are then in flight arrive first, if nothing else happens meanwhile.
 ///
-/// The end of a workload takes the place of that moment, unless an expected violation, a scripted request or a later step is the story's point.
+/// The end of a workload takes the place of that moment, unless an expected violation, a flawed scripted request or a later step is
+/// the story's point.
 ///
-/// Runs the recording as far as it is searched, which is at most 20,000 events, or 200,000 to the end of a workload.
+/// Runs the recording as far as it is searched, which is to the end of its workloads, and at most 20,000 further events.
 pub fn moment(recording: &mut Recording) -> Spot {
     let search = Search::new(recording);
     search.at_rest(search.point())

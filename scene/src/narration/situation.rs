@@ -8,30 +8,39 @@ use crate::View;
 use crate::facts::missed::Mender;
 use crate::facts::relief::{Gain, Relief};
 use crate::facts::series::RequestKind;
-use crate::facts::situation::{Course, Harm, Trouble, has_plain_quorums};
+use crate::facts::situation::{Cause, Course, Trouble, has_plain_quorums};
+use crate::facts::totals::TrafficHarm;
 use ringside_core::NodeId;
 use ringside_sim::NodeState;
 use ringside_sim::check::Staleness;
-use ringside_sim::traffic::Losses;
 
 pub(crate) const FAILED_SINCE: &str = "Some requests have failed since.";
+pub(crate) const DISCARDED: &str = "Last-write-wins has discarded concurrent writes.";
 
-pub(crate) fn of_harm(view: &View<'_>, trouble: Option<&Trouble>, harm: &Harm<'_>) -> Sentence {
+pub(crate) fn of_cause(view: &View<'_>, trouble: Option<&Trouble>, cause: &Cause<'_>) -> Sentence {
     let lead =
         |otherwise: &str| trouble.map_or_else(|| otherwise.to_owned(), |trouble| of_trouble(view, trouble));
-    match *harm {
-        Harm::NoQuorum { kind, need, has_fallbacks } => {
+    match *cause {
+        Cause::SplitBrain { needs_fallbacks: true } => Sentence::new(
+            lead(""),
+            "Fallbacks let both sides write the same keys: a split brain. A get can miss the other side’s puts.",
+        ),
+        Cause::SplitBrain { needs_fallbacks: false } => Sentence::new(
+            lead(""),
+            "Both sides write the same keys: a split brain. A get can miss the other side’s puts.",
+        ),
+        Cause::NoQuorum { kind, need, has_fallbacks } => {
             Sentence::new(lead(""), no_quorum(view, trouble, kind, need, has_fallbacks))
         }
-        Harm::NoNode => Sentence::new(lead(""), "No node is left to answer, so all requests fail."),
-        Harm::Undetected => Sentence::new(
+        Cause::NoNode => Sentence::new(lead(""), "No node is left to answer, so all requests fail."),
+        Cause::Undetected => Sentence::new(
             lead(""),
             "Some gets time out, since their coordinators still wait for silent replicas instead of asking fallbacks.",
         ),
-        Harm::AtPausedNode => Sentence::new(lead(""), "Requests that go through a paused node time out."),
-        Harm::Failures if trouble.is_some() => Sentence::new(lead(""), FAILED_SINCE),
-        Harm::Failures => Sentence::new("Some requests have failed.", ""),
-        Harm::Stale(_, Some(Staleness::NoOverlap { n, r, w, .. })) if has_plain_quorums(view) => {
+        Cause::AtPausedNode => Sentence::new(lead(""), "Requests that go through a paused node time out."),
+        Cause::Failures if trouble.is_some() => Sentence::new(lead(""), FAILED_SINCE),
+        Cause::Failures => Sentence::new("Some requests have failed.", ""),
+        Cause::Stale(_, Some(Staleness::NoOverlap { n, r, w, .. })) if has_plain_quorums(view) => {
             Sentence::new(
                 "Some gets are stale.",
                 format!(
@@ -39,11 +48,11 @@ pub(crate) fn of_harm(view: &View<'_>, trouble: Option<&Trouble>, harm: &Harm<'_
                 ),
             )
         }
-        Harm::StaleAcrossPartition => Sentence::new(
+        Cause::StaleAcrossPartition => Sentence::new(
             lead(""),
             "Fallbacks let both sides answer, so some gets are stale: they miss the other side’s puts.",
         ),
-        Harm::Stale(write, cause) => {
+        Cause::Stale(write, cause) => {
             let cause = cause.and_then(|cause| wording::stale_cause(view, write, cause));
             let stale = cause.map_or_else(
                 || "A get was stale.".to_owned(),
@@ -63,13 +72,16 @@ pub(crate) fn of_stale_gets(view: &View<'_>, cause: Option<Staleness>) -> &'stat
     }
 }
 
-pub(crate) const fn of_losses(losses: &Losses) -> Option<&'static str> {
-    if losses.lost > 0 {
-        Some("Acknowledged writes are lost.")
-    } else if losses.discarded > 0 {
-        Some("Last-write-wins has discarded concurrent writes.")
-    } else {
-        None
+/// The harm that has outlasted its cause, and so leads the caption whatever has happened since.
+pub(crate) const fn of_lasting_harm(harm: TrafficHarm) -> Option<&'static str> {
+    match harm {
+        TrafficHarm::LostWrites => Some("Acknowledged writes are lost."),
+        TrafficHarm::Resurrection => Some("Deleted data has come back."),
+        TrafficHarm::SplitBrain
+        | TrafficHarm::Failures
+        | TrafficHarm::Unanswered
+        | TrafficHarm::StaleGets
+        | TrafficHarm::StaleCopies => None,
     }
 }
 

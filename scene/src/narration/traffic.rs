@@ -7,27 +7,26 @@ use crate::facts::demand::{Demand, Keys, Load, extremes, is_uneven};
 use crate::facts::rows::{Row, Survey, Trend};
 use crate::facts::series::{RequestKind, Series};
 use crate::facts::slow_requests::SlowRequests;
-use crate::facts::toll::{MEDIAN, TAIL, Toll};
+use crate::facts::totals::{MEDIAN, TAIL, Totals};
 use ringside_sim::traffic::{Counts, Losses, Requests, SplitBrain};
 use ringside_sim::{Recording, Setup, Snapshot};
 
 /// Everything that is counted up to a snapshot of a run: the outcomes, each kind of harm and the latencies.
 #[must_use]
 pub fn sentences(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
-    let toll = Toll::of(recording, snapshot);
-    let uncounted = (toll.losses.lost > 0 || toll.split.overwritten > 0)
+    let totals = Totals::of(recording, snapshot);
+    let uncounted = (totals.losses.lost > 0 || totals.split.overwritten > 0)
         .then(|| "A write that a later one has superseded does not count as lost.".to_owned());
-    outcomes(&toll).into_iter().chain(uncounted).chain(latencies(&toll)).collect()
+    outcomes(&totals).into_iter().chain(uncounted).chain(latencies(&totals)).collect()
 }
 
-pub(crate) fn of_toll(toll: &Toll) -> Vec<String> {
-    [outcomes(toll), latencies(toll)].concat()
+pub(crate) fn of_totals(totals: &Totals) -> Vec<String> {
+    [outcomes(totals), latencies(totals)].concat()
 }
 
 /// The caption of a workload at rest.
-pub(crate) fn caption(view: &View<'_>, toll: &Toll, slow: Option<&SlowRequests>) -> Sentence {
-    let is_running = view.is_under_load();
-    let mut sentences = outcomes(toll);
+pub(crate) fn caption(view: &View<'_>, totals: &Totals, slow: Option<&SlowRequests>) -> Sentence {
+    let mut sentences = outcomes(totals);
     sentences.extend(slow.map(|slow| {
         let [part, all] = [slow.of_slow_nodes, slow.all].map(grouped);
         let share = if part == all { format!("all {all}") } else { format!("{part} of the {all}") };
@@ -37,11 +36,16 @@ pub(crate) fn caption(view: &View<'_>, toll: &Toll, slow: Option<&SlowRequests>)
             slow.limit
         )
     }));
-    Sentence::new(if is_running { RUNNING } else { "The workload has ended." }, sentences.join(" "))
+    let lead = match (view.is_under_load(), totals.is_final) {
+        (true, false) => RUNNING,
+        (true, true) => "The run has ended during its workload.",
+        (false, _) => "The workload has ended.",
+    };
+    Sentence::new(lead, sentences.join(" "))
 }
 
 /// Says whose the slow requests are, as a clause.
-pub(crate) fn slow_requests(setup: &Setup, slow: &SlowRequests) -> String {
+fn slow_requests(setup: &Setup, slow: &SlowRequests) -> String {
     const MOST_NAMED: usize = 3;
     let kind = slow.kind.map_or("requests", RequestKind::noun);
     let nodes = if slow.nodes.len() > MOST_NAMED {
@@ -70,8 +74,9 @@ pub(crate) fn of_rows(series: &Series, survey: &Survey) -> Vec<String> {
             let [stale, hints] = series.peaks().map(grouped);
             let last = grouped(series.copies.last()?.1.stale);
             let step = series.grid.step;
+            let merging = if series.peaks()[1] > 0 { ", and those for one key merge" } else { "" };
             Some(format!(
-                "Sampled every {step}, stale copies peak at {stale} and end at {last}; hints held peak at {hints}."
+                "Sampled every {step}, stale copies peak at {stale} and end at {last}; hints held peak at {hints}{merging}."
             ))
         }
         Row::Latency(_) | Row::StaleCopies => None,
@@ -82,9 +87,9 @@ pub(crate) fn of_rows(series: &Series, survey: &Survey) -> Vec<String> {
 /// The lead of the caption until the workload's last request has ended.
 pub(crate) const RUNNING: &str = "A workload is running.";
 
-fn outcomes(toll: &Toll) -> Vec<String> {
-    let traffic = &toll.traffic;
-    let Losses { lost, discarded, .. } = toll.losses;
+fn outcomes(totals: &Totals) -> Vec<String> {
+    let traffic = &totals.traffic;
+    let Losses { lost, discarded, .. } = totals.losses;
     let counts @ Counts { ok, stale, failed, pending, .. } = traffic.counts();
     let mut kinds = vec![(ok, "ok"), (stale, "stale"), (failed, "failed")];
     kinds.extend((pending > 0).then_some((pending, "pending")));
@@ -92,9 +97,9 @@ fn outcomes(toll: &Toll) -> Vec<String> {
     let unknown = traffic.unknown_puts();
     [
         (lost > 0).then(|| format!("The cluster lost {}.", counted(lost, "acknowledged write"))),
-        toll.has_resurrection.then(|| "Deleted data came back.".to_owned()),
+        totals.has_resurrection.then(|| "Deleted data came back.".to_owned()),
         Some(format!("{}: {}.", counted(counts.all(), "request"), text::list(kinds))),
-        split_brain(toll.split),
+        split_brain(totals.split),
         (unknown > 0).then(|| format!("{} may have taken effect.", counted(unknown, "failed put"))),
         (discarded > 0)
             .then(|| format!("Last-write-wins discarded {}.", counted(discarded, "concurrent write"))),
@@ -106,14 +111,14 @@ fn outcomes(toll: &Toll) -> Vec<String> {
 
 fn split_brain(SplitBrain { keys, healed, siblings, overwritten, .. }: SplitBrain) -> Option<String> {
     let result = match (healed, overwritten) {
-        (0, _) => String::new(),
+        (0, 0) => String::new(),
         (_, 0) => format!("; after the heal, {} became siblings", grouped(siblings)),
-        _ => format!("; after the heal, {} kept only one side’s value", grouped(overwritten)),
+        _ => "; last-write-wins keeps only one side’s value".to_owned(),
     };
     (keys > 0).then(|| format!("Both sides of a split wrote {}{result}.", counted(keys, "key")))
 }
 
-fn latencies(Toll { traffic, .. }: &Toll) -> Vec<String> {
+fn latencies(Totals { traffic, .. }: &Totals) -> Vec<String> {
     [latency("puts", traffic.puts()), latency("gets", traffic.gets())].into_iter().flatten().collect()
 }
 

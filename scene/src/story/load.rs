@@ -6,7 +6,7 @@ use crate::View;
 use crate::facts::demand::{Demand, Keys};
 use crate::facts::load::{counted_period, shown_since};
 use crate::facts::slow_requests::SlowRequests;
-use crate::facts::toll::Toll;
+use crate::facts::totals::Totals;
 use ringside_sim::Recording;
 use std::rc::Rc;
 
@@ -90,8 +90,8 @@ impl Scene<'_> {
     }
 
     /// What the requests of this scene's run, or of the opposite one, have come to.
-    pub(crate) fn toll(&self, view: &View<'_>) -> Toll {
-        let count = if self.is_in_motion { Toll::of_frame } else { Toll::since };
+    pub(crate) fn totals(&self, view: &View<'_>) -> Totals {
+        let count = if self.is_in_motion { Totals::of_frame } else { Totals::since };
         count(view.recording, shown_since(view), view.snapshot)
     }
 

@@ -1,11 +1,11 @@
 //! Chooses the rows of a workload's timeline once for a story, so that its still and every moment of its player have the same.
 
-use super::violation::{end_of_workloads, most_counted_events};
+use super::violation::{end_of_workloads, searched_events};
 use super::{Presentation, Scene};
-use crate::facts::load::workloads;
+use crate::facts::load::planned_requests;
 use crate::facts::rows::Rows;
 use crate::{Selection, View};
-use ringside_sim::{Act, Recording, Workload};
+use ringside_sim::{Act, Recording};
 use std::borrow::Cow;
 
 impl Scene<'_> {
@@ -33,21 +33,25 @@ fn without_survey(recording: &Recording, presentation: Presentation) -> Option<R
     if is_lesson(recording) { Some(Rows::Table) } else { can_change.then_some(Rows::All) }
 }
 
-/// A story that is too long to be counted whole keeps all rows.
+/// A long story keeps all rows, since a player would have to simulate it before it could draw anything.
 fn by_whole_story(recording: &Recording) -> Rows {
     /// The events that are simulated between two checks for the end, and the fewest that a usual request takes.
     const SLICE: u64 = 1_000;
     const OF_REQUEST: u64 = 4;
-    let limit = most_counted_events(recording);
-    if workloads(recording).map(Workload::operations).sum::<u64>() > limit / OF_REQUEST {
+    /// How many times as many events are surveyed as are searched for a figure's moment.
+    const FARTHER: u64 = 10;
+    let limit = searched_events(recording) * FARTHER;
+    if planned_requests(recording) > limit / OF_REQUEST {
         return Rows::All;
     }
     let mut run = Cow::Borrowed(recording);
-    while end_of_workloads(&run, limit).is_none() && !run.story_is_over() && run.len() < limit {
+    while end_of_workloads(&run).is_none() && !run.story_is_over() && run.len() < limit {
         run.to_mut().run_story(SLICE);
     }
     let end_of_run = (run.story_is_over() && run.len() < limit).then(|| run.len());
-    let Some(position) = end_of_workloads(&run, limit).or(end_of_run) else { return Rows::All };
+    let Some(position) = end_of_workloads(&run).filter(|end| *end <= limit).or(end_of_run) else {
+        return Rows::All;
+    };
     let snapshot = &run.snapshot(position);
     let selection = &Selection::default();
     Rows::chosen(&View { recording: &run, snapshot, position, now: snapshot.at, selection }, None)

@@ -5,11 +5,12 @@ use super::{Memo, Scene};
 use crate::facts::demand::Demand;
 use crate::facts::missed::{Mender, StaleCopy, menders};
 use crate::facts::relief::{Relief, Windows};
-use crate::facts::situation::{Harm, Situation, Trouble};
+use crate::facts::situation::{Cause, Situation, Trouble};
 use crate::facts::wait;
 use crate::narration::narrate::Sentence;
 use crate::narration::situation::{
-    FAILED_SINCE, of_fault, of_harm, of_health, of_losses, of_menders, of_relief, of_stale_gets, of_trouble,
+    DISCARDED, FAILED_SINCE, of_cause, of_fault, of_health, of_lasting_harm, of_menders, of_relief,
+    of_stale_gets, of_trouble,
 };
 use crate::narration::{shortfalls, text};
 use ringside_core::{NodeId, Note, Quorum, Span, Want};
@@ -62,25 +63,33 @@ impl Scene<'_> {
         if !self.beat.is_live() || !self.is_about_traffic() || self.exact || !view.is_under_load() {
             return None;
         }
-        let Situation { action, trouble, harm, course } = Situation::of(view);
+        let Situation { action, trouble, cause, course } = Situation::of(view);
         let news =
             self.membership_change().or_else(|| action.and_then(|(position, act)| self.news(position, act)));
-        let is_settled = trouble.is_none() && harm.is_none() && news.as_ref().is_none_or(|news| news.is_over);
-        let sentence = match (&harm, news, &trouble) {
-            (Some(Harm::Stale(_, cause)), Some(news), None) => news.sentence.and(of_stale_gets(view, *cause)),
-            (Some(Harm::Failures), Some(news), None) => news.sentence.and(FAILED_SINCE),
-            (Some(harm), ..) => of_harm(view, trouble.as_ref(), harm),
+        let is_settled =
+            trouble.is_none() && cause.is_none() && news.as_ref().is_none_or(|news| news.is_over);
+        let sentence = match (&cause, news, &trouble) {
+            (Some(Cause::Stale(_, why)), Some(news), None) => news.sentence.and(of_stale_gets(view, *why)),
+            (Some(Cause::Failures), Some(news), None) => news.sentence.and(FAILED_SINCE),
+            (Some(cause), ..) => of_cause(view, trouble.as_ref(), cause),
             (None, Some(news), Some(trouble)) => news.sentence.and(&of_trouble(view, trouble)),
             (None, Some(news), None) => news.sentence,
             (None, None, Some(trouble)) => of_fault(view, trouble, course),
             (None, None, None) => of_health(view, self.does_every_node_serve_all()),
         };
-        if let Some(loss) = of_losses(&view.recording.losses(view.snapshot)) {
-            return Some(Report { sentence: sentence.and(loss), outlook: Outlook::Unsettled });
+        let totals = self.totals(view);
+        if let Some(harm) = totals.harms().into_iter().find_map(of_lasting_harm) {
+            return Some(Report {
+                sentence: Sentence::new(harm, sentence.whole()),
+                outlook: Outlook::Unsettled,
+            });
+        }
+        if totals.losses.discarded > 0 {
+            return Some(Report { sentence: sentence.and(DISCARDED), outlook: Outlook::Unsettled });
         }
         let running = view.snapshot.plan.members().iter().filter(|node| view.runs(**node)).count() as u32;
-        let outlook = match (harm, trouble) {
-            (Some(Harm::NoQuorum { need, .. }), Some(Trouble::Stopped(_)))
+        let outlook = match (cause, trouble) {
+            (Some(Cause::NoQuorum { need, .. }), Some(Trouble::Stopped(_)))
                 if view.snapshot.config.quorum == Quorum::Strict && running >= need =>
             {
                 Outlook::NeedsFallbacks

@@ -2,52 +2,55 @@
 
 use super::Scene;
 use super::path::Phase;
-use crate::facts::load::workloads;
+use crate::facts::load::{begun_workloads, has_workload, workloads};
 use crate::facts::{answer, filler};
-use crate::narration::first_change;
-use ringside_core::{NodeId, RequestId};
-use ringside_sim::{Act, Claim, Expected, Judgement, Op, Recording, Verdict};
+use crate::narration::{first_change, text};
+use ringside_core::{NodeId, RequestId, Time};
+use ringside_sim::{Claim, Expected, Judgement, Op, Recording, Verdict};
 
 /// The longest run, in events, that is searched for a violation. The search runs the checkers many times.
 const MAX_EVENTS: u64 = 20_000;
 /// The limit on events × nodes. An event costs more in a large cluster, so fewer are searched.
 const MAX_WORK: u64 = 1_000_000;
-/// How many times as many events are simulated to count a workload as are searched for any other moment.
-const FARTHER: u64 = 10;
 
 /// How many of a run's first events are searched for what its figure shows.
 pub(crate) fn searched_events(recording: &Recording) -> u64 {
     (MAX_WORK / recording.setup().names.len().max(1) as u64).min(MAX_EVENTS)
 }
 
-/// The position up to which workloads are counted. `None` for a lesson, which has its own stops, and if no workload begins within
-/// the [searched events](searched_events).
-pub(crate) fn counted_events(recording: &Recording) -> Option<u64> {
-    let searched = searched_events(recording);
-    recording
-        .load_period(searched)
-        .filter(|_| !recording.is_of_lesson())
-        .and(Some(most_counted_events(recording)))
+/// Whether a story is simulated to the end of its workloads. A lesson has its own stops.
+pub(crate) fn counts_workloads(recording: &Recording) -> bool {
+    has_workload(recording) && !recording.is_of_lesson()
 }
 
 /// The last position that is searched. Workloads do not use up the events in which the steps after them are searched.
 /// The result is final once the run has been simulated that far.
 pub(crate) fn end_of_search(recording: &Recording) -> u64 {
     let searched = searched_events(recording);
-    let Some(limit) = counted_events(recording) else { return searched };
-    end_of_workloads(recording, limit).map_or(limit, |end| end + searched)
+    if !counts_workloads(recording) {
+        return searched;
+    }
+    end_of_workloads(recording).map_or(u64::MAX, |end| end + searched)
 }
 
-/// The limit of [`counted_events`], whether or not a workload has begun.
-pub(super) fn most_counted_events(recording: &Recording) -> u64 {
-    searched_events(recording) * FARTHER
+/// The position of the last answer to all workloads of a story; `None` if the run has not got that far.
+pub(crate) fn end_of_workloads(recording: &Recording) -> Option<u64> {
+    let begun = begun_workloads(recording.trace(), recording.len()).count();
+    recording.load_period(recording.len())?.ends.filter(|_| begun >= workloads(recording).count())
 }
 
-/// The position of the last answer to all workloads of a story; `None` if the run has not got that far by `limit`.
-pub(super) fn end_of_workloads(recording: &Recording, limit: u64) -> Option<u64> {
-    let acts = recording.trace().acts().take_while(|(position, _)| *position <= limit);
-    let begun = acts.filter(|(_, it)| matches!(it.act(), Some(Act::Workload(_)))).count();
-    recording.load_period(limit)?.ends.filter(|end| *end <= limit && begun >= workloads(recording).count())
+/// An error if the run has reached its memory limit before the end of its workloads, as a clause.
+pub(crate) fn check_room(recording: &Recording) -> Result<(), String> {
+    let is_cut = recording.is_cut_short() && has_workload(recording) && end_of_workloads(recording).is_none();
+    if is_cut { Err(out_of_room(recording.ended())) } else { Ok(()) }
+}
+
+/// The clause for a run with a workload that reaches its memory limit at this time.
+pub(crate) fn out_of_room(at: Time) -> String {
+    let simulated = text::roughly(at.since(Time::ZERO));
+    format!(
+        "the run is too long: it reaches its memory limit after {simulated}; lower the workload's rate, or shorten it"
+    )
 }
 
 /// A violated property, and the position that shows it.

@@ -245,7 +245,7 @@ impl Scene<'_> {
             }
             Subject::Workload => {
                 let slow = self.slow_requests();
-                Some(traffic::caption(&self.view, &self.toll(&self.view), slow.as_ref().as_ref()))
+                Some(traffic::caption(&self.view, &self.totals(&self.view), slow.as_ref().as_ref()))
             }
             Subject::Cluster if self.is_about_placement() || is_uneventful(self.view.recording) => {
                 placement_caption(&self.view).or_else(|| rebalancing::of_raised_n(self))

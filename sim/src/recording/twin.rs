@@ -19,6 +19,7 @@ use crate::model::act::{Act, Operation};
 use crate::model::references::MessageId;
 use crate::model::scenario::{Scenario, ScenarioFile, When};
 use crate::model::setup::Setup;
+use crate::support::slices::{EVENTS_PER_SLICE, at_once, end_of_slice};
 use crate::world::World;
 use ringside_core::{Change, Kind, Note, Time};
 use std::fmt;
@@ -49,8 +50,8 @@ pub struct Twin {
 pub enum TwinError {
     /// Repeating the steps takes more than the allowed number of events.
     TooLong,
-    /// The run reached its memory limit.
-    OutOfRoom,
+    /// The run reached its memory limit at this time.
+    OutOfRoom(Time),
     /// The request of this name did not begin or end, and a later step waits for it.
     Unanswered(String),
 }
@@ -60,7 +61,7 @@ impl fmt::Display for TwinError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::TooLong => f.write_str("the run takes too many events"),
-            Self::OutOfRoom => f.write_str("the run reaches its memory limit"),
+            Self::OutOfRoom(_) => f.write_str("the run reaches its memory limit"),
             Self::Unanswered(id) => write!(f, "the request {id} never ends"),
         }
     }
@@ -68,11 +69,12 @@ impl fmt::Display for TwinError {
 
 impl Recording {
     /// Repeats the actions at the positions in `story` under other settings, up to the point that corresponds to its end. For
-    /// manual actions, the rerun branches off this run if the settings allow it; otherwise the whole run is repeated.
+    /// manual actions, the rerun branches off this run if the settings allow it; otherwise the whole run is repeated. The work
+    /// is done in [slices](crate::slices).
     ///
     /// # Errors
     /// The rerun takes more than `max_events` events or too much memory, or a request does not end.
-    pub fn twin(
+    pub async fn twin(
         &self,
         story: RangeInclusive<u64>,
         versus: &Versus,
@@ -98,8 +100,8 @@ impl Recording {
         for (position, event) in self.trace.acts().filter(repeats) {
             let Some(act) = event.act() else { continue };
             match versus.exception_at(position) {
-                Some(exception) => twin.repeat_within(exception, self, position, act, &mut pending)?,
-                None => twin.repeat(self, position, versus.overriding(act), &mut pending)?,
+                Some(exception) => twin.repeat_within(exception, self, position, act, &mut pending).await?,
+                None => twin.repeat(self, position, versus.overriding(act), &mut pending).await?,
             }
             is_in_script &= !is_manual(position, event);
             if is_in_script {
@@ -107,9 +109,14 @@ impl Recording {
             }
             pending.extend(self.begun_by(event));
         }
-        twin.run_as_far_as(self, *story.end(), &mut pending)?;
+        twin.run_as_far_as(self, *story.end(), &mut pending).await?;
         if self.load_period(*story.end()).is_some_and(|period| !period.covers(*story.end())) {
-            twin.run_while(|run| run.is_under_load(run.len()))?;
+            twin.run_while(|run| run.is_under_load(run.len())).await?;
+        } else if self.has_reached_its_end() && *story.end() == self.len() && self.is_under_load(self.len()) {
+            // The file's `until` has ended the original during a workload, so it ends this run too.
+            let end = twin.time(self.ended());
+            twin.run_while(|run| run.head.next_at().is_some_and(|next| next <= end)).await?;
+            twin.run.finished = true;
         }
         Ok(twin)
     }
@@ -126,6 +133,15 @@ impl Recording {
         position: u64,
         keeps: &dyn Fn(u64, &Act) -> bool,
     ) -> Result<Self, TwinError> {
+        at_once(self.repeat_on(file, position, keeps))
+    }
+
+    async fn repeat_on(
+        &self,
+        file: ScenarioFile,
+        position: u64,
+        keeps: &dyn Fn(u64, &Act) -> bool,
+    ) -> Result<Self, TwinError> {
         let last =
             self.acts.iter().rfind(|placed| placed.after < position && keeps(placed.after + 1, &placed.act));
         let end = last.map_or(0, |last| last.after + 1);
@@ -135,10 +151,10 @@ impl Recording {
         for (position, event) in self.trace.acts().take_while(|(position, _)| *position <= end) {
             let What::Act { act, step, .. } = &event.what else { continue };
             let has_happened = match step {
-                Some(step) => twin.await_step(*step, event.at)?,
+                Some(step) => twin.await_step(*step, event.at).await?,
                 None if keeps(position, act) => {
-                    twin.await_effects(self.go(&mut then, position - 1))?;
-                    twin.repeat(self, position, Act::clone(act), &mut pending).map(|()| true)?
+                    twin.await_effects(self.go(&mut then, position - 1)).await?;
+                    twin.repeat(self, position, Act::clone(act), &mut pending).await.map(|()| true)?
                 }
                 None => false,
             };
@@ -203,9 +219,14 @@ impl Twin {
         self.run
     }
 
-    /// Runs on to the end, within the same limit of events. Returns whether it got there.
-    pub fn finish(&mut self) -> bool {
-        self.run.run(self.limit.saturating_sub(self.run.len()))
+    /// Runs on to the end, for at most this many events. Returns whether it got there.
+    pub fn finish(&mut self, max_events: u64) -> bool {
+        self.run.run(max_events)
+    }
+
+    /// As [`Twin::finish`], but also stops once nothing is left to show.
+    pub fn finish_story(&mut self, max_events: u64) {
+        self.run.run_story(max_events);
     }
 
     /// The position of the action that repeats the one at this position of the original.
@@ -239,7 +260,7 @@ impl Twin {
         }
         Self {
             anchor: (at, run.head.now()),
-            limit: position + max_events,
+            limit: position.saturating_add(max_events),
             run,
             actions: Vec::new(),
             omitted: 0,
@@ -264,7 +285,7 @@ impl Twin {
     }
 
     fn opened(original: &Recording, file: ScenarioFile, max_events: u64) -> Self {
-        let mut run = Recording::open(file, Vec::new());
+        let mut run = Recording::open(file, Vec::new()).with_room(original.room.most);
         run.repeated = super::Repeated {
             has_requests: original.has_scripted_requests(),
             has_actions: original.has_scripted_actions(),
@@ -288,30 +309,33 @@ impl Twin {
     }
 
     /// Runs up to the point that corresponds to `position` in the original.
-    fn run_as_far_as(
+    async fn run_as_far_as(
         &mut self,
         original: &Recording,
         position: u64,
         pending: &mut Vec<&Op>,
     ) -> Result<(), TwinError> {
-        self.await_ended(pending, position)?;
+        self.await_ended(pending, position).await?;
         let end = self.time(original.trace.time_of(position));
-        self.run_while(|run| run.head.next_at().is_some_and(|next| next <= end))
+        self.run_while(|run| run.head.next_at().is_some_and(|next| next <= end)).await
     }
 
     /// Runs as long as `condition` holds and events remain.
-    fn run_while(&mut self, condition: impl Fn(&Recording) -> bool) -> Result<(), TwinError> {
+    async fn run_while(&mut self, condition: impl Fn(&Recording) -> bool) -> Result<(), TwinError> {
         while condition(&self.run) && self.run.advance() {
             self.run.finished = false;
             if self.run.len() > self.limit {
                 return Err(TwinError::TooLong);
             }
+            if self.run.len().is_multiple_of(EVENTS_PER_SLICE) {
+                end_of_slice().await;
+            }
         }
-        if self.run.is_cut_short() { Err(TwinError::OutOfRoom) } else { Ok(()) }
+        if self.run.room.is_full() { Err(TwinError::OutOfRoom(self.run.ended())) } else { Ok(()) }
     }
 
     /// Performs `act` in place of the action at this position of the original, after the requests that had ended there.
-    fn repeat(
+    async fn repeat(
         &mut self,
         original: &Recording,
         position: u64,
@@ -320,24 +344,24 @@ impl Twin {
     ) -> Result<(), TwinError> {
         let at = original.trace.time_of(position);
         if let Act::ToMessage { message, deed } = act {
-            match self.counterpart(original, message, at)? {
-                Some((message, at)) => self.act(position, at, 0, Act::ToMessage { message, deed })?,
+            match self.counterpart(original, message, at).await? {
+                Some((message, at)) => self.act(position, at, 0, Act::ToMessage { message, deed }).await?,
                 None => self.omitted += 1,
             }
             return Ok(());
         }
         if original.awaits_requests(position) {
-            self.await_ended(pending, position - 1)?;
-            self.await_repair(original, position)?;
+            self.await_ended(pending, position - 1).await?;
+            self.await_repair(original, position).await?;
         }
         let is_picked = original.is_picked(position);
         if let Act::Operation(request) = &mut act
             && is_picked
         {
-            self.pick_again(original, position, request)?;
+            self.pick_again(original, position, request).await?;
         }
         let keeps_time = self.keeps_time();
-        self.act(position, self.time(at), original.simultaneous(position - 1, at), act)?;
+        self.act(position, self.time(at), original.simultaneous(position - 1, at), act).await?;
         self.run.mark_picked(is_picked.then(|| self.run.acts.len() - 1));
         if !keeps_time {
             self.anchor = (at, self.run.head.now());
@@ -352,7 +376,7 @@ impl Twin {
     }
 
     /// If this run has another ring than the original, picks a new coordinator for the request at `position` of the original.
-    fn pick_again(
+    async fn pick_again(
         &mut self,
         original: &Recording,
         position: u64,
@@ -363,32 +387,32 @@ impl Twin {
         {
             return Ok(());
         }
-        let [then, now] = self.before(original, position)?;
+        let [then, now] = self.before(original, position).await?;
         request.via = picks::again(original.setup(), request, &then, &now).unwrap_or(request.via);
         Ok(())
     }
 
     /// Runs up to just before the action at `position` of the original. Returns snapshots of the original and of this run at that
     /// point.
-    fn before(&mut self, original: &Recording, position: u64) -> Result<[Snapshot; 2], TwinError> {
+    async fn before(&mut self, original: &Recording, position: u64) -> Result<[Snapshot; 2], TwinError> {
         let at = self.time(original.trace.time_of(position));
-        self.run_while(|run| run.head.next_at().is_some_and(|next| next < at))?;
+        self.run_while(|run| run.head.next_at().is_some_and(|next| next < at)).await?;
         Ok([original.snapshot(position - 1), self.run.snapshot(self.run.len())])
     }
 
     /// Waits for each effect that was over in the original's world `then`. An effect can take longer here: on another ring, a put
     /// may have a hint to store.
-    fn await_effects(&mut self, then: &World) -> Result<(), TwinError> {
+    async fn await_effects(&mut self, then: &World) -> Result<(), TwinError> {
         for effect in [Effect::Requests, Effect::Handoffs].into_iter().filter(|effect| effect.is_over(then)) {
             let limit = self.run.len() + PATIENCE;
-            self.run_while(|run| !effect.is_over(&run.head) && run.len() < limit)?;
+            self.run_while(|run| !effect.is_over(&run.head) && run.len() < limit).await?;
         }
         Ok(())
     }
 
     /// If the previous action was a repair whose exchanges had ended before the action at `position` of the original, waits for
     /// them to end in this run too. Exchanges take longer where they find a difference.
-    fn await_repair(&mut self, original: &Recording, position: u64) -> Result<(), TwinError> {
+    async fn await_repair(&mut self, original: &Recording, position: u64) -> Result<(), TwinError> {
         let Some(&(repair, own)) = self.actions.last() else { return Ok(()) };
         let is_repair =
             |(at, event): (u64, &Event)| at == repair && matches!(event.act(), Some(Act::Repair(_)));
@@ -397,7 +421,7 @@ impl Twin {
         }
         let Some(ended) = original.exchanges_end(repair..position) else { return Ok(()) };
         let limit = self.run.len() + PATIENCE;
-        self.run_while(|run| run.exchanges_end(own..run.len() + 1).is_none() && run.len() < limit)?;
+        self.run_while(|run| run.exchanges_end(own..run.len() + 1).is_none() && run.len() < limit).await?;
         if let Some(here) =
             self.run.exchanges_end(own..self.run.len() + 1).filter(|here| *here > self.time_by_anchor(ended))
         {
@@ -407,13 +431,13 @@ impl Twin {
     }
 
     /// Waits for a step of this run's scenario, which the original performed at the time `at`. Returns whether the step has run.
-    fn await_step(&mut self, step: u32, at: Time) -> Result<bool, TwinError> {
+    async fn await_step(&mut self, step: u32, at: Time) -> Result<bool, TwinError> {
         let is_it =
             |event: &Event| matches!(event.what, What::Act { step: Some(other), .. } if other == step);
         let performed =
             |run: &Recording| run.trace.acts().find(|(_, event)| is_it(event)).map(|(_, event)| event.at);
         if performed(&self.run).is_none() {
-            self.run_while(|run| !run.trace.events().last().is_some_and(is_it))?;
+            self.run_while(|run| !run.trace.events().last().is_some_and(is_it)).await?;
         }
         let Some(here) = performed(&self.run) else { return Ok(false) };
         self.anchor = (at, here);
@@ -421,13 +445,13 @@ impl Twin {
     }
 
     /// Waits for the pending requests that had ended at this position of the original.
-    fn await_ended(&mut self, pending: &mut Vec<&Op>, position: u64) -> Result<(), TwinError> {
+    async fn await_ended(&mut self, pending: &mut Vec<&Op>, position: u64) -> Result<(), TwinError> {
         let mut last: Option<(Time, Time)> = None;
         for op in pending.extract_if(.., |op| op.end_by(position).is_some()) {
             let unanswered = || TwinError::Unanswered(op.id.clone());
             let request = self.run.trace.op_named(&op.id).ok_or_else(unanswered)?.request;
             let end = |run: &Recording| Some(run.trace.op(request)?.end.as_ref()?.at);
-            self.run_while(|run| end(run).is_none())?;
+            self.run_while(|run| end(run).is_none()).await?;
             let ends = op.end.as_ref().map(|end| end.at).zip(end(&self.run)).ok_or_else(unanswered)?;
             last = Some(last.map_or(ends, |last| (last.0.max(ends.0), last.1.max(ends.1))));
         }
@@ -436,13 +460,13 @@ impl Twin {
     }
 
     /// Performs an action at a time, after up to `simultaneous` other events of that time.
-    fn act(&mut self, original: u64, at: Time, simultaneous: usize, act: Act) -> Result<(), TwinError> {
+    async fn act(&mut self, original: u64, at: Time, simultaneous: usize, act: Act) -> Result<(), TwinError> {
         let index = self.run.acts.len();
         self.run.acts.push(Placed { after: u64::MAX, at, act });
-        self.run_while(|run| run.done == index && run.simultaneous(run.len(), at) < simultaneous)?;
+        self.run_while(|run| run.done == index && run.simultaneous(run.len(), at) < simultaneous).await?;
         if self.run.done == index {
             self.run.acts[index].after = self.run.len();
-            self.run_while(|run| run.done == index)?;
+            self.run_while(|run| run.done == index).await?;
         }
         self.actions.push((original, self.run.len()));
         Ok(())
@@ -450,7 +474,7 @@ impl Twin {
 
     /// Finds the message in flight in this run that corresponds to the original's message `id`. Also returns the time at which it
     /// has been in flight as long as the original's message had at the time `at`.
-    fn counterpart(
+    async fn counterpart(
         &mut self,
         original: &Recording,
         id: MessageId,
@@ -471,7 +495,8 @@ impl Twin {
             in_flight.find(|id| purpose(run, run.trace.message(*id)) == sought)
         };
         let latest = self.time(at);
-        self.run_while(|run| find(run).is_none() && run.head.next_at().is_some_and(|next| next <= latest))?;
+        self.run_while(|run| find(run).is_none() && run.head.next_at().is_some_and(|next| next <= latest))
+            .await?;
         Ok(find(&self.run).map(|id| {
             let message = self.run.trace.message(id);
             let at = message.sent + at.since(wanted.sent);

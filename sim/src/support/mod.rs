@@ -9,6 +9,7 @@ pub mod names;
 pub mod plural;
 pub(crate) mod ratio;
 pub mod rng;
+pub mod slices;
 pub(crate) mod sorted;
 pub(crate) mod spelling;
 pub(crate) mod zipf;

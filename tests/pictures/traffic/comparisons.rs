@@ -1,156 +1,21 @@
-//! The sentence of a comparison says what differs and what that costs, and names no winner by chance.
+//! A comparison has the harm to data that only one side suffers, and blames no side for what both have.
 
 use std::ops::Range;
 
 use ringside_scene::compare::{Comparison, Progress};
 use ringside_scene::figure::Request;
-use ringside_scene::text::grouped;
 use ringside_scene::{Scene, StageView};
 use ringside_sim::Verdict;
 
-use super::{OUTAGE, Reported, at, compared, run};
+use super::scoreboard::scores;
+use super::{at, compared, run};
 use crate::pictures::dice::Dice;
 use crate::pictures::outcomes::drawn;
-
-const UNDECIDED: &str = "one run cannot tell them apart";
 
 fn caption(file: &str, versus: &str) -> String {
     let caption = compared(&mut run(file), versus, |pair| pair.caption(StageView::RING).whole());
     assert!(caption.matches(". ").count() <= 1, "more than two sentences: {caption}");
     caption
-}
-
-fn is_within_chance([one, other]: [usize; 2]) -> bool {
-    one.abs_diff(other) as f64 <= 2.0 * ((one + other) as f64).sqrt()
-}
-
-/// Checks the sentence for two runs with the same kind of versions against their reports.
-pub(super) fn assert_agrees(caption: &str, sides: [&Reported; 2]) {
-    assert!(
-        caption.matches(". ").count() <= 1 && !caption.contains("discarded") && !caption.contains("qual"),
-        "{caption}"
-    );
-    let kinds = [
-        (sides.map(|it| it.failed), "requests fail", "failed request"),
-        (sides.map(|it| it.stale), "gets are stale", "stale get"),
-    ];
-    for (counts, decided, undecided) in kinds.into_iter().filter(|([left, right], ..)| left != right) {
-        let [less, more] = [counts[0].min(counts[1]), counts[0].max(counts[1])].map(grouped);
-        let is_decided = caption.contains(&format!("fewer {decided} ({less} against {more})"))
-            || caption.contains(&format!("more {decided} ({more} against {less})"));
-        let has = |side: usize| {
-            let noun = if counts[side] == 1 { "" } else { "s" };
-            caption.contains(&format!(
-                " {} {undecided}{noun} (against {})",
-                grouped(counts[side]),
-                grouped(counts[1 - side])
-            ))
-        };
-        let is_undecided = (has(0) || has(1)) && caption.contains(UNDECIDED);
-        let may_be_guaranteed = undecided == "stale get" && counts.contains(&0);
-        let is_right = if is_within_chance(counts) {
-            is_undecided != is_decided && (may_be_guaranteed || is_undecided)
-        } else {
-            is_decided
-        };
-        assert!(is_right, "{counts:?} {decided}: {caption}");
-    }
-}
-
-/// Compares lossy workloads under a setting that cannot affect their failures. Returns how many comparisons had other counts.
-fn name_no_winner(seeds: Range<u64>) -> usize {
-    let mut undecided = 0;
-    for seed in seeds {
-        let mut dice = Dice::new(seed);
-        let rate = dice.pick(&[30, 100]);
-        let loss = dice.pick(&[3, 10, 20]);
-        let file = format!(
-            "ringside = 2\nseed = {seed}\ncluster.quorum = 'strict'\nnetwork.delay = 'exponential 3ms'
-            step = [{{ workload = {{ rate = {rate}, for = '4s', keys = 20, clients = 4 }} }}, {{ at = '1s', network = {{ loss = '{loss}%' }} }}]"
-        );
-        let versus = dice.pick(&["anti_entropy=1s", "anti_entropy=700ms", "hint_window=1h"]);
-        let failed = compared(&mut run(&file), versus, |pair| {
-            pair.scenes().map(|scene| scene.view().recording.traffic(scene.view().position).counts().failed)
-        });
-        let caption = caption(&file, versus);
-        // The limit is two standard deviations, so a rare run exceeds it.
-        assert_eq!(caption.contains("fewer"), !is_within_chance(failed), "{caption}\n{file}");
-        assert!(!caption.contains("median"), "{caption}\n{file}");
-        assert_eq!(
-            caption.contains("violates"),
-            caption.contains("which may be chance"),
-            "{caption}\n{file}"
-        );
-        undecided += usize::from(failed[0] != failed[1] && caption.contains(UNDECIDED));
-    }
-    undecided
-}
-
-#[test]
-fn a_setting_without_effect_names_no_winner() {
-    assert!(name_no_winner(0..4) > 0);
-}
-
-#[test]
-#[ignore = "slow: cargo xtask test --only native"]
-fn many_settings_without_effect_name_no_winner() {
-    assert!(name_no_winner(4..44) >= 15);
-}
-
-#[test]
-fn the_better_side_is_named_with_its_cost() {
-    assert_eq!(
-        caption(OUTAGE, "quorum=sloppy"),
-        "With a sloppy quorum, fewer requests fail (0 against 181), but more gets are stale (2 against 0)."
-    );
-    assert_eq!(
-        caption(OUTAGE, "w=3"),
-        "With W = 2, fewer requests fail (181 against 283). Of the requests that succeeded, the median put takes 9.7 ms with that \
-         choice (against 15.1 ms)."
-    );
-}
-
-#[test]
-fn a_split_brain_outweighs_the_overlap_of_slower_puts() {
-    let file = "ringside = 2\nnetwork.between.delay = '40ms'
-        cluster = { preset = 'cassandra', datacenters = { east = ['A', 'B', 'C'], west = ['D', 'E', 'F'] } }
-        step = [
-          { at = '0ms', workload = { rate = 60, for = '4s', clients = 3, keys = 10 } },
-          { at = '1s', partition = [['east'], ['west']] },
-          { at = '3s', heal = true },
-        ]";
-    let caption = caption(file, "w=quorum");
-    assert!(caption.starts_with("With W = quorum, fewer keys have a split brain (0 against "), "{caption}");
-    assert!(caption.contains("but more requests fail") && !caption.contains("discarded"), "{caption}");
-    assert!(caption.contains("Of the requests that succeeded, the median put takes 80 ms"), "{caption}");
-    let few = self::caption(&file.replace("keys = 10", "keys = 2"), "w=quorum");
-    assert!(few.starts_with("With W = quorum, fewer keys have a split brain (0 against 2)"), "{few}");
-}
-
-#[test]
-fn what_last_write_wins_drops_is_compared_with_other_versions() {
-    let races = "ringside = 2\ncluster.versions = 'lww'\nnetwork.delay = 'exponential 20ms'
-        step = [{ workload = { rate = 100, for = '1s', clients = 4 } }]";
-    let told = caption(races, "versions=dotted");
-    assert!(
-        told.starts_with("With versions = dotted, fewer concurrent writes are discarded (0 against "),
-        "{told}"
-    );
-    assert!(told.contains("more gets return siblings"), "{told}");
-    assert!(!caption(races, "w=3").contains("discarded"));
-    let split = "ringside = 2\ncluster = { versions = 'lww', nodes = 2, n = 2, r = 1, w = 1 }
-        step = [
-          { workload = { rate = 10, for = '20s', keys = 10, clients = 4 } },
-          { at = '2s', partition = [['A'], ['B']] },
-          { at = '16s', heal = true },
-        ]";
-    for file in [split, &split.replace("{ at = '16s', heal = true },", "")] {
-        let told = caption(file, "versions=dotted");
-        assert!(
-            told.starts_with("With versions = dotted, fewer keys lose a value at the heal (0 against "),
-            "{told}"
-        );
-    }
 }
 
 #[test]
@@ -175,8 +40,8 @@ fn a_scripted_request_does_not_hide_the_lost_writes_of_both_sides() {
           { workload = { rate = 50, for = '1s', keys = 20, reads = '0%' } },
           { wipe = 'A' }, { wipe = 'B' }, { wipe = 'C' }, { crash = 'B' }, { crash = 'C' }, { get = { key = 'tea', via = 'A' } },
         ]";
-    let told = caption(file, "r=1");
-    assert!(told.contains(" lost writes (against "), "{told}");
+    let told = scores(file, "r=1");
+    assert!(told.contains("Lost writes: "), "{told}");
 }
 
 #[test]
@@ -186,13 +51,6 @@ fn deleted_data_that_comes_back_on_one_side_is_named() {
         step = [{ crash = 'C' }, { delete = { key = 'cart', via = 'A' } }, { at = '30s', restart = 'C' }, { at = '40s', repair = 'C' }]";
     let texts = drawn("versus=w=all", file, "960");
     assert!(texts.contains("In the end, deleted data comes back only with W = local-quorum."), "{texts}");
-}
-
-#[test]
-fn medians_of_zero_do_not_hide_the_tails() {
-    let file = "ringside = 2\ncluster = { nodes = 3, r = 1, w = 1 }\nstep = [{ workload = { rate = 100, for = '2s', keys = 20 } }]";
-    let told = caption(file, "n=2");
-    assert!(told.contains("99 % of puts take at most 3 ms") && !told.contains("median"), "{told}");
 }
 
 #[test]
@@ -268,9 +126,14 @@ fn check_that_equal_runs_look_equal(seeds: Range<u64>) {
             let seen = |scene: &Scene<'_>| {
                 (scene.view().key().cloned(), scene.best_view().name(), StageView::CHARTS.describe(scene))
             };
-            (pair.caption(StageView::RING).whole(), pair.scenes().each_ref().map(seen))
+            (pair.alternative(StageView::RING), pair.scenes().each_ref().map(seen))
         });
-        assert!(!caption.contains("only with") && !caption.contains("fewer"), "{caption}\n{file}");
+        assert!(
+            !caption.contains("only with")
+                && !caption.contains("chance")
+                && !caption.contains(" against violated"),
+            "{caption}\n{file}"
+        );
         assert_eq!(sides[0], sides[1], "{file}");
     }
 }
@@ -293,8 +156,8 @@ fn the_right_side_counts_all_workloads_of_a_file() {
           { workload = { rate = 100, for = '3s', keys = 10 } }, { at = '1s', crash = 'C' }, { at = '2s', restart = 'C' },
           { at = '5s', workload = { rate = 100, for = '2s', keys = 10 } },
         ]";
-    let told = caption(file, "w=3");
-    assert!(told.starts_with("With W = 2, fewer requests fail (0 against 54)"), "{told}");
+    let told = scores(file, "w=3");
+    assert!(told.contains("Failed requests: 0 against 54."), "{told}");
 }
 
 #[test]
@@ -314,8 +177,8 @@ fn writes_that_only_one_side_discards_are_named_by_their_property() {
     let file = "ringside = 2\nnetwork.delay = '10ms'
         cluster = { nodes = 3, versions = 'lww', quorum = 'strict', r = 3, w = 1 }
         step = [{ workload = { rate = 200, for = '1s', keys = 2, clients = 4 } }]";
-    let told = caption(file, "w=3");
-    assert!(told.contains("only the run with W = 3 violates “no lost writes”"), "{told}");
+    let told = scores(file, "w=3");
+    assert!(told.contains("No lost writes: not violated against violated."), "{told}");
 }
 
 #[test]

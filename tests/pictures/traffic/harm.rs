@@ -1,5 +1,6 @@
 //! No figure looks safer than its run: it has each kind of harm, and says what it has not counted.
 
+use ringside_core::Time;
 use ringside_scene::StageView;
 use ringside_sim::lesson::Spot;
 use serde_json::Value as Json;
@@ -75,11 +76,82 @@ fn a_count_says_that_a_workload_has_more_to_send() {
 }
 
 #[test]
-#[ignore = "slow: cargo xtask test --only native"]
-fn the_figure_of_a_workload_beyond_the_limit_says_that_it_is_cut() {
-    let file = "ringside = 2\nstep = [{ workload = { rate = 1000, for = '100s', keys = 50 } }]";
-    let texts = drawn("", file, "760");
-    assert!(texts.contains(" ok so far") && texts.contains("the first "), "{texts}");
+fn requests_that_still_wait_when_the_run_ends_are_harm() {
+    let file = "until = '4s'\ncluster = { preset = 'riak', nodes = 3, quorum = 'strict', w = 3 }
+        step = [{ workload = { rate = 20, for = '4s', reads = '0%' } }, { at = '2s', pause = 'C' }]";
+    shows("", file, &["✕ 40 without an answer", "!so far", "!the first", "!last "]);
+}
+
+#[test]
+fn each_partition_has_its_lane_and_only_a_heal_is_called_one() {
+    let file = format!(
+        "cluster.versions = 'lww'\n{}",
+        SPLIT.replace("heal = true", "partition = [['A', 'B', 'C']]")
+    );
+    shows("", &file, &["partition A and B | C, D and E", "partition A, B and C | D and E", "!kept only"]);
+    for file in [file.clone(), file.replace("lww", "dotted")] {
+        let run = run(&format!("ringside = 2\n{file}"));
+        let told = ringside_scene::traffic::sentences(&run, &run.snapshot(run.len())).join(" ");
+        assert!(told.contains("split wrote 5 keys") && !told.contains("heal"), "{told}");
+    }
+}
+
+/// A workload in datacenters of three nodes each, whose links get these faults after a second.
+fn between_datacenters(datacenters: &str, faults: &[&str]) -> String {
+    let steps: String =
+        faults.iter().map(|fault| format!("{{ at = '1s', link = {{ {fault} }} }}, ")).collect();
+    format!(
+        "network = {{ delay = 'uniform 1ms 3ms', between.delay = '40ms' }}
+        cluster = {{ preset = 'cassandra', datacenters = {{ east = ['e1', 'e2', 'e3'], west = ['w1', 'w2', 'w3'], {datacenters} }} }}
+        step = [{{ workload = {{ rate = 100, for = '4s', keys = 5, clients = 6 }} }}, {steps}]"
+    )
+}
+
+#[test]
+fn a_split_brain_needs_each_coordinator_cut_off_from_all_acks_of_the_other() {
+    let both_ways = |fault| {
+        ["from = 'east', to = 'west'", "from = 'west', to = 'east'"].map(|link| format!("{link}, {fault}"))
+    };
+    let third = "mid = ['m1', 'm2', 'm3']";
+    for (datacenters, fault) in [("", "cut = true"), ("", "loss = '100%'"), (third, "cut = true")] {
+        let faults = both_ways(fault);
+        shows("", &between_datacenters(datacenters, &[&faults[0], &faults[1]]), &["split brain on 5 keys"]);
+    }
+    for fault in ["from = 'e1', to = 'w1', cut = true", "from = 'east', to = 'west', cut = true"] {
+        shows("", &between_datacenters("", &[fault]), &["!split brain"]);
+    }
+}
+
+#[test]
+fn stale_copies_show_whatever_the_timeout_and_on_a_hot_key() {
+    let peak = |file: &str| {
+        let run = run(&format!("ringside = 2\n{file}"));
+        let times: Vec<Time> = (1..40).map(|tenths| Time::from_micros(tenths * 100_000)).collect();
+        run.copy_samples(&times).iter().map(|sample| sample.stale).max()
+    };
+    // Under last-write-wins, the puts of a hot key in the west would replace all that is late from the east.
+    for (preset, keys) in [("dynamo", 1), ("riak", 1), ("cassandra", 50)] {
+        for (fault, stale) in [
+            ("crash = 'C'", 1),
+            ("partition = [['C']]", 1),
+            ("link = { from = 'east', to = 'west', delay = '1s' }", 1),
+            ("link = { from = 'east', to = 'west', delay = '200ms' }", 0),
+        ] {
+            let file = format!(
+                "cluster = {{ preset = '{preset}', w = 1, datacenters = {{ east = ['A', 'B'], west = ['C'] }}, rf = {{ east = 2, west = 1 }} }}
+                step = [{{ workload = {{ rate = 200, for = '4s', keys = {keys}, reads = '0%' }} }}, {{ at = '1s', {fault} }}]"
+            );
+            assert!(peak(&file).is_some_and(|peak| peak.min(1) == stale), "{:?}\n{file}", peak(&file));
+        }
+    }
+}
+
+#[test]
+fn the_row_of_hints_says_that_they_merge() {
+    let file = "cluster.nodes = 4\nstep = [{ workload = { rate = 50, for = '4s', keys = 5 } }, { at = '1s', crash = 'C' }]";
+    shows("", file, &["hints, merged by key"]);
+    shows("at=3500ms", file, &["hints, merged by key"]);
+    shows("", &format!("{file}\nwords.'hints held' = 'Hinweise'"), &["Hinweise", "!merged"]);
 }
 
 #[test]

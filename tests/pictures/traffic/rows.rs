@@ -7,6 +7,7 @@ use ringside_scene::{Mark, Presentation, Size, StageView};
 use ringside_sim::{Recording, ScenarioFile};
 
 use super::samples::{Plot, copies};
+use super::scoreboard::scores;
 use super::{at, compared, run, words};
 use crate::pictures::outcomes::drawn;
 
@@ -142,8 +143,11 @@ fn the_caption_blames_a_slow_coordinator_only_if_the_other_requests_are_fast() {
         let all = story(seed, SLOW).replace("nodes = 6", "nodes = 6, r = 3, w = 3");
         assert!(!caption(&all).contains("slow"), "{}", caption(&all));
     }
-    let told = compared(&mut super::run(&file), "r=3 w=3", |pair| pair.caption(StageView::RING).whole());
-    assert!(told.contains("the slow requests are those that B coordinated"), "{told}");
+    let told = scores(&file, "r=3 w=3");
+    assert!(
+        told.contains("Median of successful puts: ") && !told.contains("slow"),
+        "a scoreboard names no cause: {told}"
+    );
 }
 
 #[test]
@@ -202,15 +206,14 @@ fn a_picture_that_is_too_low_for_a_ring_has_only_the_timeline() {
 fn a_comparison_names_the_stale_copies_that_only_one_side_is_left_with() {
     let file = story(0, OUTAGE).replace("nodes = 6", "nodes = 6, quorum = 'strict', anti_entropy = 'off'");
     let file = file.replace("'12s', keys = 200", "'20s', keys = 2000");
-    let told = |versus| compared(&mut run(&file), versus, |pair| pair.caption(StageView::RING).whole());
+    let told = |versus| scores(&file, versus);
     let left = copies(
         &run(&file.replace("nodes = 6", "nodes = 6, hinted_handoff = false")),
         Time::from_micros(20_000_000),
     )[0];
     let without = told("hinted_handoff=false");
     assert!(
-        without.contains(&format!("workload leaves {left} stale copies with"))
-            && without.contains("(against 0)"),
+        without.contains(&format!("Stale copies after the workload: 0 against {left}.")),
         "{left}: {without}"
     );
     assert!(!told("w=1").contains("copies"), "{}", told("w=1"));

@@ -33,15 +33,11 @@ pub(crate) const RULES: &[Rule] = &[
     }),
     ("Deleted data came back.", |s, _| Some(has_resurrection(s.reading.run, s.reading.now.position))),
     ("Both sides of a split wrote {} key{}; after the heal, {} became siblings.", |s, said| {
-        let Split { keys, siblings, .. } = split(s);
-        Some([said[0], said[2]].map(str::parse) == [Ok(keys.len()), Ok(siblings.len())])
+        let Split { keys, healed, siblings } = split(s);
+        Some(!healed.is_empty() && [said[0], said[2]].map(str::parse) == [Ok(keys.len()), Ok(siblings.len())])
     }),
-    ("Both sides of a split wrote {} key{}; after the heal, {} kept only one side’s value.", |s, said| {
-        let Split { keys, healed, .. } = split(s);
-        Some(
-            s.reading.last_write_wins()
-                && [said[0], said[2]].map(str::parse) == [Ok(keys.len()), Ok(healed.len())],
-        )
+    ("Both sides of a split wrote {} key{}; last-write-wins keeps only one side’s value.", |s, said| {
+        Some(s.reading.last_write_wins() && said[0].parse() == Ok(split(s).keys.len()))
     }),
     ("Both sides of a split wrote {} key{}.", |s, said| {
         let Split { keys, healed, .. } = split(s);
@@ -79,10 +75,12 @@ pub(crate) const RULES: &[Rule] = &[
     ("Sampled every {}, stale copies peak at {} and end at {}; hints held peak at {}.", |s, said| {
         let Reading { run, now, .. } = s.reading;
         let step = span(said[0]).ok()?;
+        let is_over = run.story_is_over() && now.position == run.len();
         let end = run
             .load_period(now.position)?
             .ends
             .filter(|end| *end <= now.position)
+            .or(is_over.then_some(now.position))
             .map(|end| run.trace().time_of(end));
         let last_start = run.trace().requests().iter().rfind(|op| op.is_of_workload())?.start;
         let has_ended = |at: &Time| *at <= last_start + step && (end.is_some() || *at <= now.at);
@@ -90,7 +88,8 @@ pub(crate) const RULES: &[Rule] = &[
         let times = edges(s, step).take(1).chain(times).map(|at| end.map_or(at, |end| at.min(end)));
         let samples: Vec<_> = times.map(|at| copies(run, at)).collect();
         let peak = |which: usize| samples.iter().map(|it| it[which]).max();
-        Some([peak(0)?, samples.last()?[0], peak(1)?].map(grouped) == said[1..])
+        let hints = grouped(peak(1)?) + if peak(1)? > 0 { ", and those for one key merge" } else { "" };
+        Some([grouped(peak(0)?), grouped(samples.last()?[0]), hints] == said[1..])
     }),
     ("Served, of {}: {}.", |s, said| {
         let covered = covered(s);

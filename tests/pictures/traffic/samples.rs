@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use ringside_core::{Span, Time, Versions};
+use ringside_core::{Kind, Span, Time, Versions};
 use ringside_scene::text::{rounded, rounded_up};
 use ringside_scene::{Ink, Mark, Point, Presentation, Shape, Size, StageView};
 use ringside_sim::lesson::Spot;
@@ -14,7 +14,7 @@ use super::{at, run, words};
 use crate::pictures::dice::Dice;
 use crate::pictures::drawn::texts;
 use crate::pictures::layout::faults;
-use crate::pictures::reading::Reading;
+use crate::pictures::reading::{Reading, succeeded};
 use crate::pictures::statement::{Subject, parts};
 
 const BARS: u64 = 8;
@@ -23,10 +23,15 @@ const BARS: u64 = 8;
 pub(super) fn copies(run: &Recording, before: Time) -> [usize; 2] {
     let time = Time::from_micros(before.as_micros().saturating_sub(1));
     let now = run.snapshot(run.position_at(time));
-    let timeout = now.config.timeout.min(run.setup().config.timeout);
-    let is_due = |op: &&Op| {
-        let end = op.end.as_ref().filter(|end| end.outcome == OpOutcome::Ok);
-        op.kind.is_write() && (op.is_preloaded() || end.is_some_and(|end| end.at + timeout < time))
+    let is_due = |op: &&Op| op.kind.is_write() && (op.is_preloaded() || succeeded(op, now.position));
+    let is_excused = |write: &Op, node| {
+        let sent = write.sent.iter().map(|id| run.trace().message(*id));
+        let mut writes =
+            sent.filter(|it| it.envelope.message.kind() == Kind::Write && it.envelope.to == node);
+        writes.any(|it| {
+            (it.sent..=it.sent + Span::from_millis(250)).contains(&time)
+                && it.fate.is_none_or(|fate| fate.at > time)
+        })
     };
     let mut stale = BTreeSet::new();
     for write in run.trace().ops().iter().filter(is_due) {
@@ -39,7 +44,7 @@ pub(super) fn copies(run: &Recording, before: Time) -> [usize; 2] {
                     copy.clock().covers(dot)
                 }
             });
-            stale.extend((!has).then_some((&write.key, node)));
+            stale.extend((!has && !is_excused(write, node)).then_some((&write.key, node)));
         }
     }
     [stale.len(), now.nodes.iter().map(|node| node.hints.iter().count()).sum()]

@@ -26,11 +26,35 @@ impl<'a> Split<'a> {
             .filter(|(at, it)| *at <= position && matches!(it.what, What::Act { request: None, .. }));
         let states: Vec<Reading<'_>> =
             [0].into_iter().chain(acts.map(|(at, _)| at)).map(|at| Reading::at(run, at)).collect();
-        // The state in which two writes' coordinators can first reach each other again, from the start of the earlier write.
-        let heal = |one: &Op, other: &Op| {
-            let [from, to] = [one, other].map(|op| op.coordinator.expect("it has made a version").0);
-            let first = states.iter().rposition(|it| it.now.position <= one.start_at.min(other.start_at))?;
-            states[first..].iter().find(|it| it.now.passes(from, to) && it.now.passes(to, from))
+        let passes = |state: &Reading<'_>, from, to| {
+            let loss = state
+                .now
+                .changed_links()
+                .find(|(ends, _)| *ends == (from, to))
+                .and_then(|(_, link)| link.loss);
+            state.now.passes(from, to) && loss.is_none_or(|loss| loss.numerator < loss.denominator)
+        };
+        let since =
+            |position| &states[states.iter().rposition(|it| it.now.position <= position).unwrap_or(0)..];
+        let last_ack = |one: &Op, other: &Op| {
+            [one, other]
+                .map(|op| op.end.as_ref().map_or(u64::MAX, |end| end.position))
+                .into_iter()
+                .fold(0, u64::max)
+        };
+        let are_split = |one: &Op, other: &Op| {
+            let mut during = since(one.start_at.min(other.start_at))
+                .iter()
+                .take_while(|it| it.now.position <= last_ack(one, other));
+            during.all(|state| {
+                [(one, other), (other, one)].into_iter().all(|(own, opposite)| {
+                    let coordinator = own.coordinator.expect("it has made a version").0;
+                    replies(opposite).into_iter().all(|node| !passes(state, coordinator, node))
+                })
+            })
+        };
+        let is_whole = |state: &&Reading<'_>| {
+            run.setup().nodes().all(|from| run.setup().nodes().all(|to| passes(state, from, to)))
         };
         let writes: Vec<&Op> = run
             .trace()
@@ -41,20 +65,17 @@ impl<'a> Split<'a> {
         let mut split = Self::default();
         for (index, one) in writes.iter().enumerate() {
             for other in writes[..index].iter().filter(|other| other.key == one.key) {
-                let healed = heal(one, other);
-                let is_cut_off = healed
-                    .is_none_or(|it| succeeded(one, it.now.position) && succeeded(other, it.now.position));
-                if !is_cut_off || replies(one).iter().any(|node| replies(other).contains(node)) {
+                if !are_split(one, other) {
                     continue;
                 }
                 split.keys.insert(&one.key);
-                let Some(then) = healed else { continue };
+                let Some(then) = since(last_ack(one, other)).iter().find(is_whole) else { continue };
                 split.healed.insert(&one.key);
                 let kept: Vec<&Op> = run.setup().nodes().flat_map(|node| then.kept(node, &one.key)).collect();
                 let latest =
                     || kept.iter().filter(|write| !kept.iter().any(|later| then.beats(later, write)));
                 let are_apart = |one: &Op, other: &Op| {
-                    heal(one, other).is_some_and(|it| it.now.position == then.now.position)
+                    [one, other].iter().all(|op| succeeded(op, then.now.position)) && are_split(one, other)
                 };
                 if latest().any(|one| latest().any(|other| are_apart(one, other))) {
                     split.siblings.insert(&one.key);
@@ -82,6 +103,7 @@ fn story(seed: u64, settings: &str) -> String {
             "link = { from = 'A', to = 'B', cut = true }",
             "link = { from = 'C', to = 'A', cut = true }",
             "link = { from = 'A', to = 'B', cut = false }",
+            "link = { from = 'B', to = 'A', loss = '100%' }",
             "heal = true",
             "heal = true",
         ]);
@@ -108,7 +130,7 @@ fn check_stories(seeds: Range<u64>) -> [usize; 4] {
             }
             let counted = growing.split_brain(position);
             let Split { keys, healed, siblings } = Split::at(&whole, position);
-            let overwritten = if file.contains("lww") { healed.len() } else { 0 };
+            let overwritten = if file.contains("lww") { keys.len() } else { 0 };
             let wanted = [keys.len(), healed.len(), overwritten, siblings.len()];
             assert_eq!(
                 [counted.keys, counted.healed, counted.overwritten, counted.siblings],

@@ -39,6 +39,7 @@ impl Class {
     #[wasm_bindgen(constructor)]
     pub fn new(given: JsValue) -> Thrown<Self> {
         let mut class = Self::open(given, JsValue::UNDEFINED)?;
+        class.0.finish_comparison().map_err(thrown)?;
         while !class.0.head_on() {}
         Ok(class)
     }
@@ -343,6 +344,30 @@ impl Class {
     /// The settings are invalid, or the story cannot be compared.
     pub fn compare(&mut self, versus: JsValue) -> Thrown<()> {
         self.0.compare(&text(&versus)?).map_err(thrown)
+    }
+
+    /// As `compare`, but `compareOn` has to simulate a long story.
+    ///
+    /// # Errors
+    /// As `compare`.
+    #[wasm_bindgen(js_name = beginComparison)]
+    pub fn begin_comparison(&mut self, versus: JsValue) -> Thrown<()> {
+        self.0.begin_comparison(&text(&versus)?).map_err(thrown)
+    }
+
+    /// Simulates a little more of the comparison that `beginComparison` or a link has begun. Returns whether it is ready.
+    ///
+    /// # Errors
+    /// The story cannot be compared.
+    #[wasm_bindgen(js_name = compareOn)]
+    pub fn compare_on(&mut self) -> Thrown<bool> {
+        self.0.compare_on().map_err(thrown)
+    }
+
+    /// Simulates a little more of the run, unless `goToFigure` has all that it needs. Returns whether it has.
+    #[wasm_bindgen(js_name = simulateForFigure)]
+    pub fn simulate_for_figure(&mut self) -> bool {
+        self.0.simulate_for_figure()
     }
 
     /// Sets a display attribute of the embed, which changes the drawing but not the run: `present("bare", true)`.

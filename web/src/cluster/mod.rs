@@ -87,7 +87,7 @@ impl Cluster {
         };
         tune.map_or(Ok(()), |tune| cluster.send(Action::TuneAll(tune)))
             .map_err(|why| format!("tune: {why}"))?;
-        versus.map_or(Ok(()), |versus| cluster.compare(&versus)).map(|()| cluster)
+        versus.map_or(Ok(()), |versus| cluster.begin_comparison(&versus)).map(|()| cluster)
     }
 
     /// Shows the latest story beside the same steps under other settings, such as `r=2 w=2`.
@@ -95,7 +95,36 @@ impl Cluster {
     /// # Errors
     /// The settings are invalid, or the story cannot be compared.
     pub(crate) fn compare(&mut self, versus: &str) -> Result<(), String> {
+        self.begin_comparison(versus)?;
+        self.finish_comparison()
+    }
+
+    /// As [`Cluster::compare`], but [`Cluster::compare_on`] has to simulate a long story.
+    pub(crate) fn begin_comparison(&mut self, versus: &str) -> Result<(), String> {
         self.send(Action::Compare(Some(versus.to_owned())))
+    }
+
+    /// Simulates a little more of a pending comparison. Returns whether none is pending any more.
+    ///
+    /// # Errors
+    /// The story cannot be compared.
+    pub(crate) fn compare_on(&mut self) -> Result<bool, String> {
+        self.session.compare_on().map_err(|refusal| refusal.reason().to_owned())?;
+        Ok(!self.session.is_comparing())
+    }
+
+    pub(crate) fn finish_comparison(&mut self) -> Result<(), String> {
+        self.session.finish_comparison().map_err(|refusal| refusal.reason().to_owned())
+    }
+
+    /// Simulates a little more of the run, unless [`Cluster::go_to_figure`] has all that it needs. Returns whether it has.
+    pub(crate) fn simulate_for_figure(&mut self) -> bool {
+        self.is_placed() || self.session.lesson().is_some() || self.session.simulate_for_figure()
+    }
+
+    /// Whether something else than the figure decides the first moment.
+    fn is_placed(&self) -> bool {
+        self.destination.is_some() || self.session.comparison().is_some() || self.session.is_seeking()
     }
 
     /// Sends an intent. The error is worded as on the command line.
@@ -198,8 +227,7 @@ impl Cluster {
     /// Goes to the moment that the figure of this view shows, unless the clock has another destination. A lesson stays at
     /// its beginning if it has an introduction, and otherwise opens at its first stop. A challenge opens where it fails.
     pub(crate) fn go_to_figure(&mut self, view: Option<&str>) {
-        let is_placed = self.destination.is_some() || self.session.comparison().is_some();
-        if is_placed || self.session.is_seeking() {
+        if self.is_placed() {
             return;
         }
         if self.session.challenge().is_some() {

@@ -78,3 +78,11 @@ fn writes_that_last_write_wins_discards_are_told() {
     let said = after(cassandra(Workload { keys: 1, rate: 400, ..Session::TRAFFIC }), []);
     assert!(said.ends_with("Last-write-wins has discarded concurrent writes."), "{said}");
 }
+
+#[test]
+fn lost_writes_lead_the_caption_as_they_do_the_heading() {
+    let mut session = cassandra(Workload { keys: 2_000, ..Session::TRAFFIC });
+    play(&mut session, 1_000);
+    let said = after(session, (0..5).map(|node| act(Act::Wipe, NodeId(node))));
+    assert!(said.starts_with("Acknowledged writes are lost."), "{said}");
+}

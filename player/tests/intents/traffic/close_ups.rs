@@ -378,6 +378,7 @@ fn check_that_looking_changes_nothing(cases: u32) {
             }
             for intent in action.intents(&plain) {
                 prop_assert_eq!(looking.handle(intent.clone()).is_ok(), plain.handle(intent).is_ok());
+                prop_assert_eq!(looking.finish_comparison().is_ok(), plain.finish_comparison().is_ok());
             }
             send(&mut looking, Intent::CloseUp(None));
             prop_assert!(seen(&looking) == seen(&plain), "{} | {}", caption(&looking), caption(&plain));

@@ -38,6 +38,12 @@ fn running(seed: u64) -> Session {
 
 fn send(session: &mut Session, intent: impl Into<Intent>) {
     session.handle(intent).expect("it is possible");
+    session.finish_comparison().expect("it can be compared");
+}
+
+/// The scoreboard of the comparison, in sentences.
+fn scoreboard(session: &Session) -> String {
+    session.pair(|pair| pair.describe(ringside_scene::StageView::RING).remove(0)).expect("it compares")
 }
 
 fn caption(session: &Session) -> String {

@@ -131,7 +131,8 @@ fn a_comparison_takes_the_latest_press_and_returns_to_its_moment() {
         lines.contains("900 requests: 900 ok") && lines.matches("900 requests: ").count() == 2,
         "{lines}"
     );
-    assert!(caption(&session).contains("fewer requests fail (0 against 5"), "{}", caption(&session));
+    let scores = super::scoreboard(&session);
+    assert!(scores.contains("Failed requests: 5") && scores.contains(" against 0."), "{scores}");
     send(&mut session, Action::EndComparison);
     assert_eq!((session.time(), session.runs_traffic()), (moment, true));
 }
@@ -272,8 +273,11 @@ fn a_comparison_with_a_quorum_that_became_strict_names_the_missing_guarantee() {
     }
     send(&mut session, Action::Compare(Some("quorum=sloppy".to_owned())));
     send(&mut session, Seek::End);
-    let said = caption(&session);
-    assert!(said.contains("stale get") || said.contains("resh reads are not guaranteed"), "{said}");
+    let said = super::scoreboard(&session);
+    assert!(
+        said.contains("Stale gets: ") || said.contains("Fresh reads are not guaranteed with a sloppy"),
+        "{said}"
+    );
 }
 
 #[test]
@@ -364,7 +368,8 @@ fn a_comparison_and_its_figure_say_which_of_two_presses_they_count() {
     }
     send(&mut session, Action::Compare(Some("w=3".to_owned())));
     send(&mut session, Seek::End);
-    assert!(caption(&session).ends_with("Only the latest traffic is compared."), "{}", caption(&session));
+    let scores = super::scoreboard(&session);
+    assert!(scores.ends_with("Only the latest traffic is compared."), "{scores}");
     let remarks: Vec<&str> = Excerpt::of(&session).remarks.into_iter().map(Remark::sentence).collect();
     let remarks = remarks.join(" ");
     assert!(remarks.contains("count all your traffic") && !remarks.contains("random delays"), "{remarks}");

@@ -1,32 +1,34 @@
 //! The moment that shows a workload: its end, at which the picture counts all its requests.
 
 use super::Search;
-use crate::facts::toll::{Damage, Toll};
+use crate::facts::totals::{Totals, TrafficHarm};
 use crate::story::loss::last_loss;
-use crate::story::violation::{counted_events, end_of_search, expected};
+use crate::story::violation::{counts_workloads, end_of_search, expected};
 use crate::story::{Beat, Subject};
 use crate::views::StageView;
 use ringside_sim::lesson::Spot;
+use ringside_sim::slices::EVENTS_PER_SLICE;
 use ringside_sim::{Claim, Op, OpOutcome, Recording, Verdict};
+
+/// Simulates one more slice of a story, unless the run has all that [`moment`](super::moment) searches. Returns whether it has.
+pub fn simulate_for_moment(recording: &mut Recording) -> bool {
+    let missing = end_of_search(recording).saturating_sub(recording.len());
+    recording.run_story(missing.min(EVENTS_PER_SLICE)) || missing == 0
+}
 
 /// Simulates a story as far as it is searched, and returns that position.
 pub(super) fn run_to_end_of_search(recording: &mut Recording) -> u64 {
-    const SLICE: u64 = 1_000;
-    loop {
-        let missing = end_of_search(recording).saturating_sub(recording.len());
-        if recording.run_story(missing.min(SLICE)) || missing == 0 {
-            return recording.len().min(end_of_search(recording));
-        }
-    }
+    while !simulate_for_moment(recording) {}
+    recording.len().min(end_of_search(recording))
 }
 
 impl Search<'_> {
-    /// The position of the last workload's last answer, or the farthest under load if that is too far. While the picture goes on
+    /// The position of the last workload's last answer, or the end of a run that has none. While the picture goes on
     /// counting, the position advances to the heal of a split brain, to the last lost write, to deleted data that comes back, and
     /// to the moment from which a change waits for good.
     pub(super) fn final_count(&self) -> Option<u64> {
-        let limit = counted_events(self.recording)?.min(self.end);
-        let mut end = self.recording.load_period(limit)?.ends.unwrap_or(limit).min(limit);
+        let period = self.recording.load_period(self.end).filter(|_| counts_workloads(self.recording))?;
+        let mut end = period.ends.unwrap_or(self.end).min(self.end);
         let stalled = self.endless_wait().map_or(end, |spot| spot.position);
         let resurrection = self.recording.resurrection(self.end).unwrap_or(end);
         let healed = self.beats().filter(|beat| beat.is_workload()).last().map_or(end, Beat::position);
@@ -42,12 +44,8 @@ impl Search<'_> {
     pub(super) fn uncounted_violation(&self) -> Option<Spot> {
         let end = self.end_of_load?;
         let expected = expected(self.recording);
-        let is_counted = self.damage(end).into_iter().any(|damage| match damage {
-            Damage::LostWrites(_) => expected.contains(&Claim::NoLostWrites),
-            Damage::Resurrection => expected.contains(&Claim::NoResurrection),
-            Damage::StaleGets { .. } => expected.contains(&Claim::FreshReads),
-            Damage::Failures { .. } | Damage::SplitKeys(_) => false,
-        });
+        let mut properties = self.harms(end).into_iter().filter_map(TrafficHarm::property);
+        let is_counted = properties.any(|property| expected.contains(&property));
         let violation = self.story.violation().filter(|_| !is_counted);
         violation.map(|position| self.spot(position)).or(self.loss_after(end))
     }
@@ -63,13 +61,13 @@ impl Search<'_> {
     /// A moment that says more than the count at position `end`, where the load ends.
     pub(super) fn point_beside_load(&self, end: u64) -> Option<Spot> {
         let recording = self.recording;
-        let damage = self.damage(end);
+        let harms = self.harms(end);
         let violation = self.violation.filter(|spot| self.subject(*spot) != Subject::Workload);
         let is_expected = |spot: &Spot| self.story.violation() == Some(spot.position);
         if let Some(spot) = violation.filter(is_expected).or(self.loss_after(end)) {
             return Some(spot);
         }
-        if matches!(damage.first(), Some(Damage::LostWrites(_)))
+        if harms.contains(&TrafficHarm::LostWrites)
             && recording.lost_writes(&recording.snapshot(end)).iter().any(|write| write.is_of_workload())
         {
             return None;
@@ -82,7 +80,7 @@ impl Search<'_> {
         if let Some(spot) = violation.or_else(flawed) {
             return Some(spot);
         }
-        if !damage.is_empty() {
+        if !harms.is_empty() {
             return None;
         }
         // Beside the count, only the ring says that a change waits.
@@ -94,13 +92,15 @@ impl Search<'_> {
         if stalled.is_some() || self.is_only_workload() {
             return stalled;
         }
-        // Nothing is wrong with the workload, which may only fill the store or be the background of a scripted request.
-        let begins = recording.load_period(end)?.begins;
-        let scripted = self.answer(|op, _| op.start_at > begins);
+        // Nothing is wrong with the workload, which may only fill the store for what follows it.
+        let last_answer = recording.load_period(end)?.ends?;
+        let scripted = self.answer(|op, _| op.start_at > last_answer);
         let is_point = |spot: &Spot| match self.subject(*spot) {
             Subject::Workload => false,
             Subject::Rebalance(_) | Subject::Exchange(_) => scripted.is_some() || spot.position > end,
-            Subject::Request(_) => spot.position > begins,
+            Subject::Request(request) => {
+                recording.trace().op(request).is_some_and(|op| op.start_at > last_answer)
+            }
             Subject::Cluster | Subject::Handoff(_) | Subject::Suspicion(_) | Subject::Recovery(_) => {
                 scripted.is_some() && spot.position > end
             }
@@ -130,8 +130,8 @@ impl Search<'_> {
         self.outcome(self.story.at(position).subject).filter(tells_it).unwrap_or(self.spot(position))
     }
 
-    fn damage(&self, position: u64) -> Vec<Damage> {
-        Toll::of(self.recording, &self.recording.snapshot(position)).damage()
+    fn harms(&self, position: u64) -> Vec<TrafficHarm> {
+        Totals::of(self.recording, &self.recording.snapshot(position)).harms()
     }
 
     fn subject(&self, spot: Spot) -> Subject {

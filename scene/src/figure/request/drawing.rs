@@ -9,6 +9,7 @@ use crate::figure::{
     captioned, captioned_pair, for_any_size, marker, markers, moment, moment_for, moment_to_tune,
     view_to_tune,
 };
+use crate::story::violation::check_room;
 use crate::story::{Scene, Story};
 use crate::views::StageView;
 use crate::{Selection, View};
@@ -137,6 +138,9 @@ impl Request {
             (None, Some(view)) => moment_for(recording, view, presentation),
             (None, None) => moment(recording),
         };
+        if asked.is_none() {
+            check_room(recording)?;
+        }
         look(recording, spot, |story, view| {
             story.show(view, false, |scene| {
                 draw(Drawn::One(&scene.presented(presentation)), picked.unwrap_or_else(|| scene.best_view()))

@@ -44,7 +44,6 @@ impl Request {
             Ok(omission
                 .into_iter()
                 .chain(self.out_of_memory(view.recording).or_else(|| self.unfinished(view.recording)))
-                .chain(self.uncounted(drawn))
                 .chain(self.ends_early(view.recording))
                 .chain(english)
                 .chain(drawn.caveats())
@@ -136,20 +135,6 @@ impl Request {
             recording.periodic_advice()?
         };
         Some(format!("the figure has only the first {simulated} of the story. {advice}"))
-    }
-
-    /// The warning for a workload that is too long to count, unless the figure reaches a moment that the author has chosen.
-    fn uncounted(&self, drawn: Drawn<'_, '_>) -> Option<String> {
-        let view = &drawn.scene().view;
-        let recording = view.recording;
-        let is_own_moment = self.at.is_some() || self.step.is_some();
-        let is_cut = recording.load_period(view.position)?.ends.is_none() && !recording.story_is_over();
-        let remedy = if self.versus.is_some() { "shorten it" } else { "shorten it, or use at=end" };
-        let is_partial = matches!(drawn, Drawn::Pair(pair) if pair.is_partial);
-        (is_partial || is_cut && !is_own_moment).then(|| {
-            let counted = text::counted(view.begun().len(), "request");
-            format!("the figure has only the first {counted}, since the workload is long; {remedy}")
-        })
     }
 
     /// The warning about English labels that remain in a `bare` figure whose file names another language.

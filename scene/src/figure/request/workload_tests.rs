@@ -126,27 +126,51 @@ fn a_generated_story_that_ends_with_lost_writes_says_so() {
 
 #[test]
 #[ignore = "slow: cargo xtask test --only native"]
-fn a_comparison_that_is_cut_short_says_so_in_a_small_figure_with_a_caption() {
+fn a_long_workload_is_drawn_and_compared_to_its_end() {
     let story = "cluster = { nodes = 3, quorum = 'strict' }
-        step = [{ workload = { rate = 200, for = '60s', keys = 5 } }, { at = '55s', crash = 'A' }]";
-    let options = [("versus", "w=3"), ("size", "760x400"), ("caption", "W is free")];
-    assert_draws(story, &options, "requests could be compared. W is free");
-    let warnings = request(&options).warnings(&mut open(story)).unwrap();
-    assert!(warnings.iter().any(|it| it.contains("has only the first")), "{warnings:?}");
+        step = [{ workload = { rate = 500, for = '80s', keys = 5 } }, { at = '79s', crash = 'A' }, { at = '79s', crash = 'B' }]";
+    assert_draws(story, &[], "of 40,000 failed");
+    let options = [("versus", "w=1"), ("caption", "W is free")];
+    assert_draws(story, &options, "Failed requests 500 2");
+    assert_eq!(request(&[("versus", "w=1"), ("size", "760")]).warnings(&mut open(story)).unwrap(), [""; 0]);
 }
 
 #[test]
-fn discarded_writes_outweigh_stale_gets_where_the_versions_differ() {
-    let story = "cluster = { r = 1, w = 1 }\nnetwork.delay = 'exponential 10ms'
-        step = [{ workload = { rate = 200, for = '2s', keys = 2 } }]";
-    assert_draws(story, &[("versus", "versions=lww")], "dotted, fewer concurrent writes are discarded");
+fn a_workload_beyond_the_memory_limit_has_no_figure_unless_its_moment_is_named() {
+    let story =
+        "cluster = { nodes = 9, n = 1, r = 1, w = 1 }\nstep = [{ workload = { rate = 100, for = '20s' } }]";
+    let svg = |options: &[(&str, &str)], megabytes: u64| {
+        request(options).svg(&mut open(story).with_room(megabytes << 20))
+    };
+    for options in [&[][..], &[("view", "charts")], &[("versus", "n=2")]] {
+        let why = svg(options, 1).unwrap_err();
+        assert!(why.starts_with("the run is too long: it reaches its memory limit after "), "{why}");
+    }
+    assert!(svg(&[("at", "1s")], 1).is_ok() && svg(&[("versus", "n=2")], 20).is_ok());
+    let why = svg(&[("versus", "n=9 r=9 w=9")], 20).unwrap_err();
+    assert!(why.starts_with("with these settings, the run is too long"), "{why}");
+}
+
+#[test]
+fn a_harmless_request_during_a_workload_does_not_replace_its_count() {
+    let story = |at: &str| {
+        format!(
+            "network.delay = 'exponential 5ms'\ncluster.quorum = 'strict'
+            step = [{{ workload = {{ rate = 200, for = '1s', keys = 1 }} }}, {{ at = '{at}', get.key = 'key1' }}]"
+        )
+    };
+    for at in ["300ms", "510ms", "720ms", "990ms"] {
+        assert_draws(&story(at), &[], "201 of 201 ok");
+        assert_draws(&story(at), &[("versus", "r=3")], "Median of successful gets");
+    }
+    assert!(!drawn(&story("2s"), &[]).contains("201 ok"), "a later request is the point");
 }
 
 #[test]
 fn the_guarantee_of_fresh_reads_goes_by_the_settings_under_load() {
     let story = "cluster = { nodes = 3, quorum = 'strict' }
         step = [{ at = '1ms', workload = { rate = 20, for = '2s' } }, { at = '3s', set.w = 3 }, { get.key = 'k' }]";
-    assert_draws(story, &[("versus", "r=1")], "fresh reads are not guaranteed with R = 1.");
+    assert_draws(story, &[("versus", "r=1")], "Fresh reads guaranteed not guaranteed");
 }
 
 #[test]

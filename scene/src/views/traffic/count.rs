@@ -9,9 +9,9 @@ use crate::draw::geometry::Rect;
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Point};
 use crate::draw::parts::{left, right};
-use crate::facts::load::{Schedule, has_more_to_send, shown_since};
+use crate::facts::load::{Schedule, final_count, has_more_to_send, shown_since};
 use crate::facts::rows::Rows;
-use crate::facts::toll::{Among, MEDIAN, TAIL, Toll};
+use crate::facts::totals::{Among, MEDIAN, TAIL, Totals};
 use crate::narration::{label, text};
 use crate::story::Scene;
 use crate::views::common::row::Row;
@@ -24,7 +24,7 @@ const AMPLE: f64 = 150.0;
 /// What a run has counted up to a moment.
 pub(super) struct Count<'v, 'a> {
     pub(super) view: &'v View<'a>,
-    pub(super) toll: Toll,
+    pub(super) totals: Totals,
     /// Whether the story's workloads have more requests than are counted.
     pub(super) is_cut: bool,
     /// Whether it is cut, or has pending requests of a workload.
@@ -62,14 +62,14 @@ impl<'v, 'a> Count<'v, 'a> {
         let run = view.recording;
         let may_go_on = !run.is_of_lesson() && view.close_up().is_none();
         let is_cut = may_go_on && has_more_to_send(run, view.position, view.snapshot.at);
-        let is_open = is_cut || may_go_on && run.is_under_load(view.position);
+        let is_open = is_cut || may_go_on && run.is_under_load(view.position) && final_count(view).is_none();
         let failing = |side: &View<'_>| {
             let traffic = side.recording.traffic_between(shown_since(side), side.position);
             (traffic.counts().failed > 0).then(|| Among::of(&traffic))
         };
         let kinds = scene.opposite.and_then(|opposite| failing(&scene.view).zip(failing(opposite)));
         let differs_in_kind = kinds.is_some_and(|(own, other)| own != other);
-        Self { view, toll: scene.toll(view), is_cut, is_open, differs_in_kind }
+        Self { view, totals: scene.totals(view), is_cut, is_open, differs_in_kind }
     }
 
     /// The scene's count, followed by that of the opposite side.
@@ -88,7 +88,7 @@ impl<'v, 'a> Count<'v, 'a> {
         let rate = if low == high { high } else { view.say("{low} to {high}", &[&low, &high]) };
         let older = if rate == "1" { "1 request a second" } else { RATE };
         let has_title = scene.rows() != Rows::Table && view.has_word_like("Requests", older);
-        let counted = self.toll.traffic.counts().all();
+        let counted = self.totals.traffic.counts().all();
         let forms = if self.is_cut && !scene.is_in_motion && counted > 1 && view.has_word_like(FIRST, RATE) {
             vec![
                 view.say(FIRST, &[&text::grouped(counted), &rate]),
@@ -133,7 +133,7 @@ impl<'v, 'a> Count<'v, 'a> {
     /// The pending requests come and go during playback, so they stand last and only take the room that is left.
     fn legend(&self, width: f64) -> Row {
         const SIZES: [f64; 3] = [12.5, 11.0, 10.0];
-        let Counts { ok, stale, failed, pending, .. } = self.toll.traffic.counts();
+        let Counts { ok, stale, failed, pending, .. } = self.totals.traffic.counts();
         let entry = |fill: Fill, label, number, size: f64| {
             let side = size * 0.85;
             let swatch =
@@ -159,7 +159,7 @@ impl<'v, 'a> Count<'v, 'a> {
         const DISCARDED: label::Noun = ["1 concurrent write discarded", "{n} concurrent writes discarded"];
         const UNKNOWN: label::Noun =
             ["1 failed put may have taken effect", "{n} failed puts may have taken effect"];
-        let Toll { traffic, losses, .. } = &self.toll;
+        let Totals { traffic, losses, .. } = &self.totals;
         let counted = [(losses.discarded, DISCARDED), (traffic.unknown_puts(), UNKNOWN)];
         let counted = counted.into_iter().filter(|(number, _)| *number > 0);
         let all =
@@ -169,15 +169,17 @@ impl<'v, 'a> Count<'v, 'a> {
 
     fn split_brain(&self) -> Option<String> {
         let view = self.view;
-        let SplitBrain { keys, healed, siblings, overwritten, .. } = self.toll.split;
+        let SplitBrain { keys, healed, siblings, overwritten, .. } = self.totals.split;
         let keys = (keys > 0).then(|| view.count(keys, label::KEYS))?;
         let result = |label, number| {
             view.say(label, &[&view.say("{keys} written on both sides", &[&keys]), &text::grouped(number)])
         };
-        Some(match (healed, overwritten) {
-            (0, _) => view.say("{keys} written on both sides of the split", &[&keys]),
-            (_, 0) => result("{split}: {n} became siblings", siblings),
-            _ => result("{split}: {n} kept only one side’s value", overwritten),
+        Some(if overwritten > 0 && healed == overwritten {
+            result("{split}: {n} kept only one side’s value", overwritten)
+        } else if overwritten == 0 && healed > 0 {
+            result("{split}: {n} became siblings", siblings)
+        } else {
+            view.say("{keys} written on both sides of the split", &[&keys])
         })
     }
 
@@ -188,7 +190,7 @@ impl<'v, 'a> Count<'v, 'a> {
         const EDGES: [f64; 4] = [0.0, 0.38, 0.7, 1.0];
         let view = self.view;
         let mut rows = vec![([view.word("if answered"), view.word("median"), "99 %".to_owned()], Ink::Muted)];
-        for (kind, requests) in [("put", self.toll.traffic.puts()), ("get", self.toll.traffic.gets())] {
+        for (kind, requests) in [("put", self.totals.traffic.puts()), ("get", self.totals.traffic.gets())] {
             if let [Some(median), Some(tail)] =
                 [MEDIAN, TAIL].map(|rank| requests.percentile(rank).map(text::rounded_up))
             {

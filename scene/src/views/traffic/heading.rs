@@ -5,9 +5,10 @@ use crate::draw::canvas::Canvas;
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Point};
 use crate::draw::parts::{SMALLEST_HEADING, left};
-use crate::facts::toll::{Among, Damage};
+use crate::facts::totals::{Among, TrafficHarm};
 use crate::narration::label::{self, KEYS};
 use crate::narration::text::grouped;
+use ringside_sim::traffic::Counts;
 
 /// The height of a heading of one line.
 pub(super) const HEIGHT: f64 = 24.0;
@@ -44,7 +45,7 @@ enum Wording {
 impl Heading {
     /// The fullest heading that fits.
     pub(super) fn of(count: &Count<'_, '_>, width: f64, spare: Spare) -> Self {
-        let ink = if count.toll.damage().is_empty() { Ink::Text } else { Ink::Alarm };
+        let ink = if count.totals.harms().is_empty() { Ink::Text } else { Ink::Alarm };
         let line = |words: String, size: f64| Label::new(words, left(size).bold(), ink);
         let in_one_line = |wording| {
             let label = line(count.items(wording).join(", "), ONE_LINE[0]).down_to(ONE_LINE[1]);
@@ -104,22 +105,24 @@ fn packed(items: Vec<String>, width: f64) -> Vec<String> {
 impl Count<'_, '_> {
     /// The parts of the heading, without those that the author has hidden.
     fn items(&self, wording: Wording) -> Vec<String> {
-        let mut damage = self.toll.damage();
-        let is_alarm = !damage.is_empty();
-        let is_unlisted = |it: &Damage| !matches!(it, Damage::Failures { .. } | Damage::StaleGets { .. });
-        if wording == Wording::Unlisted && damage.iter().any(is_unlisted) {
-            damage.retain(is_unlisted);
+        let mut harms = self.totals.harms();
+        let is_alarm = !harms.is_empty();
+        let is_unlisted = |it: &TrafficHarm| {
+            !matches!(it, TrafficHarm::Failures | TrafficHarm::Unanswered | TrafficHarm::StaleGets)
+        };
+        if wording == Wording::Unlisted && harms.iter().any(is_unlisted) {
+            harms.retain(is_unlisted);
         }
-        let ends_with_count = damage.last() != Some(&Damage::Resurrection);
+        let ends_with_count = harms.last() != Some(&TrafficHarm::Resurrection);
         let mut items: Vec<String> = if is_alarm {
-            damage.into_iter().map(|it| self.words(it, wording)).collect()
+            harms.into_iter().map(|it| self.words(it, wording)).collect()
         } else {
             self.healthy()
         };
         items.retain(|item| !item.is_empty());
         if let Some(last) = items
             .last_mut()
-            .filter(|_| self.is_open && ends_with_count && self.toll.traffic.counts().ended() > 0)
+            .filter(|_| self.is_open && ends_with_count && self.totals.traffic.counts().ended() > 0)
         {
             let marked = self.view.say("{count} so far", &[last]);
             // An author who hides this label wants the count without it.
@@ -136,42 +139,49 @@ impl Count<'_, '_> {
 
     fn healthy(&self) -> Vec<String> {
         let view = self.view;
-        let counts = self.toll.traffic.counts();
-        let overdue = view.say_number("{n} overdue", self.toll.overdue);
-        match (counts.ended(), self.toll.overdue) {
+        let counts = self.totals.traffic.counts();
+        let overdue = view.say_number("{n} overdue", self.totals.overdue);
+        match (counts.ended(), self.totals.overdue) {
             (0, _) => vec![view.word("No answer yet")],
             (all, 0) => vec![view.say("{n} of {all} ok", &[&grouped(counts.ok), &grouped(all)])],
             _ => vec![view.say_number("{n} ok", counts.ok), overdue],
         }
     }
 
-    fn words(&self, damage: Damage, wording: Wording) -> String {
+    fn words(&self, harm: TrafficHarm, wording: Wording) -> String {
         let view = self.view;
-        let share = |[full, short]: [&'static str; 2], part, all| {
+        let traffic = &self.totals.traffic;
+        let count = self.totals.count(harm);
+        let share = |[full, short]: [&'static str; 2], all: Counts| {
             if wording != Wording::Full && view.has_word_like(short, full) {
-                view.say_number(short, part)
+                view.say_number(short, count)
             } else {
-                view.say(full, &[&grouped(part), &grouped(all)])
+                view.say(full, &[&grouped(count), &grouped(all.ended())])
             }
         };
-        match damage {
-            Damage::LostWrites(lost) => view.count(lost, ["1 write lost", "{n} writes lost"]),
-            Damage::Resurrection => view.word("Deleted data came back"),
-            Damage::Failures { failed, of, among } => {
+        match harm {
+            TrafficHarm::LostWrites => view.count(count, ["1 write lost", "{n} writes lost"]),
+            TrafficHarm::Resurrection => view.word("Deleted data came back"),
+            TrafficHarm::SplitBrain => view.say("split brain on {keys}", &[&view.count(count, KEYS)]),
+            TrafficHarm::Failures => {
                 const OF_ALL: &str = "{n} of {all} failed";
-                let full = match among {
-                    Among::Requests => OF_ALL,
-                    Among::Puts => "{n} of {all} puts failed",
-                    Among::Gets => "{n} of {all} gets failed",
+                let (full, all) = match Among::of(traffic) {
+                    Among::Requests => (OF_ALL, traffic.counts()),
+                    Among::Puts => ("{n} of {all} puts failed", traffic.puts().counts()),
+                    Among::Gets => ("{n} of {all} gets failed", traffic.gets().counts()),
                 };
                 if view.has_word_like(full, OF_ALL) && !self.differs_in_kind {
-                    share([full, "{n} failed"], failed, of)
+                    share([full, "{n} failed"], all)
                 } else {
-                    share([OF_ALL, "{n} failed"], failed, self.toll.traffic.counts().ended())
+                    share([OF_ALL, "{n} failed"], traffic.counts())
                 }
             }
-            Damage::StaleGets { stale, of } => share(["{n} of {all} gets stale", "{n} stale"], stale, of),
-            Damage::SplitKeys(keys) => view.say("split brain on {keys}", &[&view.count(keys, KEYS)]),
+            TrafficHarm::Unanswered => view.say_number("{n} without an answer", count),
+            TrafficHarm::StaleGets => {
+                share(["{n} of {all} gets stale", "{n} stale"], traffic.gets().counts())
+            }
+            // Stale copies have a row of their own.
+            TrafficHarm::StaleCopies => String::new(),
         }
     }
 }

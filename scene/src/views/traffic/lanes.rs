@@ -15,7 +15,7 @@ use crate::facts::load::Schedule;
 use crate::narration::text;
 use ringside_core::Time;
 use ringside_core::order::by_number;
-use titles::Title;
+use titles::{Partitions, Title};
 
 /// The height of a stripe, and the width of one that marks an instant.
 const STRIPE: f64 = 5.0;
@@ -36,9 +36,13 @@ impl Lanes {
     pub(super) fn of(view: &View<'_>) -> Self {
         let schedule = Schedule::shown(view);
         let mut single: Vec<Lane> = Vec::new();
-        for incident in schedule.iter().flat_map(|it| incidents::within(view, &it.times())) {
+        let incidents = schedule.map(|it| incidents::within(view, &it.times())).unwrap_or_default();
+        let partitions = Partitions::of(&incidents);
+        for incident in incidents {
             let is_setting = matches!(incident.kind, Kind::Setting(..));
-            for title in Title::all(view, &incident).into_iter().filter(|title| !title.words.is_empty()) {
+            for title in
+                Title::all(view, &incident, partitions).into_iter().filter(|title| !title.words.is_empty())
+            {
                 match single.iter_mut().find(|lane| lane.title == title) {
                     Some(lane) => lane.add(incident.from.at, incident.end()),
                     None => single.push(Lane {

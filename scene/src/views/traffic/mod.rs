@@ -24,7 +24,7 @@ use crate::draw::parts::left;
 use crate::facts::grid::Grid;
 use crate::facts::rows::Survey;
 use crate::facts::series::Series;
-use crate::narration::traffic::{of_rows, of_toll};
+use crate::narration::traffic::{of_rows, of_totals};
 use crate::story::Scene;
 use crate::story::detail::Detail;
 use crate::story::rows::is_lesson;
@@ -37,7 +37,7 @@ use ringside_core::Time;
 use rows::Plots;
 
 /// The height of the heading and the counts.
-const LEAST_HEIGHT: f64 = heading::HEIGHT + COUNTS;
+pub(crate) const LEAST_HEIGHT: f64 = heading::HEIGHT + COUNTS;
 /// The space at the sides of a panel that fills its picture.
 pub(crate) const INSET: f64 = 6.0;
 const COUNTS: f64 = 20.0;
@@ -130,7 +130,7 @@ pub(crate) fn describe(scene: &Scene<'_>) -> Vec<String> {
     let cut = count.is_cut.then(|| "More requests are to come.".to_owned());
     let series = Series::of(view, scene.opposite).filter(|_| !is_lesson(view.recording));
     let rows = series.map(|series| of_rows(&series, &Survey::of(view, &series))).unwrap_or_default();
-    [of_toll(&count.toll), rows, Vec::from_iter(cut), Lanes::of(view).describe(view)].concat()
+    [of_totals(&count.totals), rows, Vec::from_iter(cut), Lanes::of(view).describe(view)].concat()
 }
 
 impl Panel<'_, '_> {
@@ -151,7 +151,7 @@ impl Panel<'_, '_> {
             self.count.draw_rate(self.scene, self.take(TITLE_LINE), width, canvas);
         }
         let top = self.take(bars.height + GAP / 2.0).y;
-        axes.draw_bars(&self.count.toll.traffic, top, bars.height, canvas);
+        axes.draw_bars(&self.count.totals.traffic, top, bars.height, canvas);
         axes.offer_bars(view, None, [top, top + bars.height], canvas);
         if self.form.has_plots() {
             self.draw_counts(canvas);

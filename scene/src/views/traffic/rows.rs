@@ -200,9 +200,11 @@ impl<'p, 'a> Plots<'p, 'a> {
         let time = |at: Time| text::rounded(at.since(Time::ZERO));
         // A sample can be a whole bar old, so it comes with its time.
         let latest = view.say("{n} at {time}", &[&text::grouped(last.stale), &time(at)]);
+        let merging = |label, older| if view.has_word_like(label, older) { label } else { older };
         let wordings = if self.series.window().is_some() {
             let hints = |many| view.count(last.hints, ["1 hint", many]);
-            vec![[latest.clone(), hints("{n} hints held")], [latest, hints("{n} hints")]]
+            let merged = hints(merging("{n} hints, merged by key", "{n} hints held"));
+            vec![[latest.clone(), merged], [latest, hints("{n} hints")]]
         } else {
             let [stale, hints] = self.series.peaks();
             let line =
@@ -211,7 +213,8 @@ impl<'p, 'a> Plots<'p, 'a> {
                 self.series.recovery().map_or(latest, |since| view.say("0 since {time}", &[&time(since)]));
             let peak = view.say_number("peak {n}", stale);
             let both = if stale == 0 { peak } else { label::joined([peak, latest.clone()], "; ") };
-            vec![[both.clone(), line("hints held")], [both, line("hints")], [latest, line("hints")]]
+            let merged = line(merging("hints, merged by key", "hints held"));
+            vec![[both, merged.clone()], [latest.clone(), merged], [latest, line("hints")]]
         };
         wordings.into_iter().map(|[stale, hints]| vec![(Sign::Pale, stale), (Sign::Dashed, hints)]).collect()
     }

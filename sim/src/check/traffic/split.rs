@@ -1,7 +1,7 @@
 //! Counts the keys that both sides of a split have written, and what became of them at the heal.
 //!
-//! Two acknowledged writes of a key are a *split brain* if their coordinators were cut off from each other from the start of the first
-//! until the ack of the last, and no node acknowledged both. The latter matters only for cut links, which a quorum can bridge.
+//! Two acknowledged writes of a key are a *split brain* if neither's coordinator could reach any node that acknowledged the other,
+//! from the start of the first until the ack of the last.
 
 use super::cuts::Cuts;
 use super::ledger::Ledger;
@@ -10,22 +10,22 @@ use crate::check::no_lost_writes::remains;
 use crate::history::trace::{Op, OpEnd, Trace};
 use crate::model::references::OpOutcome;
 use crate::recording::Recording;
-use ringside_core::order::{by_number, sort};
+use ringside_core::order::sort;
 use ringside_core::{Key, NodeId, Siblings, Versions};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-/// The numbers of keys with writes that began and were acknowledged while their coordinators were cut off from each other. A key
-/// counts once, however often that happened.
+/// The numbers of keys with a split brain: two acknowledged writes, of which neither's coordinator could reach any node that
+/// acknowledged the other. A key counts once, however often that happened.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct SplitBrain {
     /// All such keys.
     pub keys: usize,
-    /// Those whose coordinators are connected again.
+    /// Those after whose split brain the network was whole again. A partition that only changes its sides has not healed.
     pub healed: usize,
     /// The healed keys whose copies, when merged at the heal, have a version of each side.
     pub siblings: usize,
-    /// The healed keys of which last-write-wins keeps only one side's value.
+    /// The keys that keep only one side's value once their copies meet: all under last-write-wins, and otherwise none.
     pub overwritten: usize,
 }
 
@@ -50,7 +50,7 @@ impl Recording {
                 [&watch.written, &watch.healed, &watch.siblings].map(|keys| keys.count_at(position));
             recent.keep(watch);
             let keeps_one = self.setup().config.versions == Versions::LastWriteWins;
-            SplitBrain { keys, healed, siblings, overwritten: if keeps_one { healed } else { 0 } }
+            SplitBrain { keys, healed, siblings, overwritten: if keeps_one { keys } else { 0 } }
         })
     }
 }
@@ -66,8 +66,9 @@ struct Watch {
     acts: Option<usize>,
     /// By key, the writes that were acknowledged during some cut.
     writers: BTreeMap<Key, Vec<Writer>>,
-    /// The splits that have not healed.
-    open: Vec<Split>,
+    /// The keys with a split brain since the last heal, and the position of the latest.
+    open: BTreeSet<Key>,
+    latest: u64,
     written: Entered,
     healed: Entered,
     siblings: Entered,
@@ -77,19 +78,9 @@ struct Watch {
 #[derive(Clone)]
 struct Writer {
     coordinator: NodeId,
-    /// Sorted.
+    /// Sorted. A write at the level `any` may have no ack, and then its coordinator holds the hint.
     acks: Vec<NodeId>,
     start_at: u64,
-}
-
-/// Two coordinators that are cut off from each other, with the keys that both have written since.
-#[derive(Clone)]
-struct Split {
-    nodes: [NodeId; 2],
-    /// The positions at which the cut begins and, as far as is known, ends.
-    since: u64,
-    until: u64,
-    keys: BTreeSet<Key>,
 }
 
 /// A set of keys that only grows, and can tell its earlier sizes.
@@ -116,9 +107,6 @@ impl Watch {
         if self.acts != Some(trace.act_positions().len()) {
             self.acts = Some(trace.act_positions().len());
             self.cuts = Cuts::of(recording.faults());
-            for split in &mut self.open {
-                split.until = self.cuts.around(split.nodes, split.since).map_or(split.until, |cut| cut.end);
-            }
         }
         if !self.cuts.is_empty() {
             Ledger::of(recording, position, |ledger| {
@@ -137,58 +125,70 @@ impl Watch {
     }
 
     fn acknowledge(&mut self, write: &Op, end: &OpEnd) {
-        let Some((coordinator, _)) = write.coordinator.filter(|_| self.cuts.has_any_at(end.position)) else {
-            return;
-        };
-        let mut acks = end.replies.to_vec();
-        sort(&mut acks);
+        let Some(own) = self.cuts.heal_after(end.position).and_then(|_| Writer::of(write)) else { return };
         let writers = self.writers.entry(write.key.clone()).or_default();
-        let is_apart = |other: &&Writer| other.acks.iter().all(|node| acks.binary_search(node).is_err());
-        for other in writers.iter().filter(is_apart) {
-            let nodes = [coordinator.min(other.coordinator), coordinator.max(other.coordinator)];
-            let cut = self.cuts.around(nodes, end.position);
-            let Some(cut) = cut.filter(|cut| cut.start <= write.start_at.min(other.start_at)) else {
-                continue;
-            };
+        if !self.open.contains(&write.key)
+            && writers.iter().any(|other| own.is_split_from(other, end.position, &mut self.cuts))
+        {
             self.written.enter(&write.key, end.position);
-            if !self.open.iter().any(|split| split.nodes == nodes) {
-                self.open.push(Split { nodes, since: cut.start, until: cut.end, keys: BTreeSet::new() });
-            }
-            for split in self.open.iter_mut().filter(|split| split.nodes == nodes) {
-                split.keys.insert(write.key.clone());
-            }
+            self.open.insert(write.key.clone());
+            self.latest = end.position;
         }
-        match writers.iter_mut().find(|it| it.coordinator == coordinator && it.acks == acks) {
-            Some(known) => known.start_at = known.start_at.max(write.start_at),
-            None => writers.push(Writer { coordinator, acks, start_at: write.start_at }),
+        match writers.iter_mut().find(|it| it.coordinator == own.coordinator && it.acks == own.acks) {
+            Some(known) => known.start_at = known.start_at.max(own.start_at),
+            None => writers.push(own),
         }
     }
 
-    /// Ends the splits that have healed by a position.
+    /// Ends the open split if it has healed by a position.
     fn heal(&mut self, recording: &Recording, position: u64) {
-        let mut ended: Vec<Split> = self.open.extract_if(.., |split| split.until <= position).collect();
-        by_number(&mut ended, |split| split.until);
-        for together in ended.chunk_by(|one, other| one.until == other.until) {
-            let until = together[0].until;
-            let snapshot = recording.snapshot(until);
-            for key in together.iter().flat_map(|split| &split.keys).collect::<BTreeSet<_>>() {
-                self.healed.enter(key, until);
-                if self.has_both_sides(recording.trace(), &remains(&snapshot, key), until) {
-                    self.siblings.enter(key, until);
-                }
+        let heal =
+            self.cuts.heal_after(self.latest).filter(|heal| *heal <= position && !self.open.is_empty());
+        let Some(heal) = heal else { return };
+        let snapshot = recording.snapshot(heal);
+        for key in std::mem::take(&mut self.open) {
+            self.healed.enter(&key, heal);
+            if self.has_both_sides(recording.trace(), &remains(&snapshot, &key), heal) {
+                self.siblings.enter(&key, heal);
             }
         }
     }
 
-    /// Whether two of these versions were written on opposite sides of a cut that lasted until the position `heal`.
-    fn has_both_sides(&self, trace: &Trace, versions: &Siblings, heal: u64) -> bool {
-        let writes = versions.versions().iter().filter_map(|version| trace.op(version.request));
-        let writes: Vec<(NodeId, u64)> =
-            writes.filter_map(|op| Some((op.coordinator?.0, op.start_at))).collect();
-        writes.iter().any(|(one, first)| {
-            writes.iter().filter(|(other, _)| one < other).any(|(other, second)| {
-                self.cuts.around([*one, *other], heal - 1).is_some_and(|cut| cut.start <= *first.min(second))
-            })
+    /// Whether two of these versions are from writes that were a split brain before the position `heal`.
+    fn has_both_sides(&mut self, trace: &Trace, versions: &Siblings, heal: u64) -> bool {
+        let acknowledged = |op: &Op| {
+            let end = op.end_by(heal).filter(|end| end.outcome == OpOutcome::Ok)?;
+            Some((Writer::of(op)?, end.position))
+        };
+        let writes: Vec<(Writer, u64)> = versions
+            .versions()
+            .iter()
+            .filter_map(|version| acknowledged(trace.op(version.request)?))
+            .collect();
+        writes.iter().enumerate().any(|(index, (one, first))| {
+            writes[..index]
+                .iter()
+                .any(|(other, second)| one.is_split_from(other, *first.max(second), &mut self.cuts))
+        })
+    }
+}
+
+impl Writer {
+    fn of(write: &Op) -> Option<Self> {
+        let (coordinator, _) = write.coordinator?;
+        let mut acks = write.end.as_ref()?.replies.to_vec();
+        if acks.is_empty() {
+            acks.push(coordinator);
+        }
+        sort(&mut acks);
+        Some(Self { coordinator, acks, start_at: write.start_at })
+    }
+
+    /// Whether two writes are a split brain. Both have been acknowledged by the position `last_ack`.
+    fn is_split_from(&self, other: &Self, last_ack: u64, cuts: &mut Cuts) -> bool {
+        let positions = self.start_at.min(other.start_at)..=last_ack;
+        [(self, other), (other, self)].into_iter().all(|(sender, opposite)| {
+            opposite.acks.iter().all(|node| cuts.is_cut_throughout(sender.coordinator, *node, &positions))
         })
     }
 }

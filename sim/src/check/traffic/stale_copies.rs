@@ -5,18 +5,20 @@ use super::ledger::Ledger;
 use super::losses::{changed_key, may_change_any_key};
 use crate::check::history::History;
 use crate::check::no_lost_writes::is_abandoned;
-use crate::history::snapshot::Snapshot;
+use crate::history::snapshot::{NodeSnapshot, Snapshot};
 use crate::history::trace::{Op, OpKind, Trace};
-use crate::model::act::Act;
 use crate::recording::{Cursor, Derivation, Recording};
-use ringside_core::{Key, RequestId, Siblings, Span, Time};
+use ringside_core::{Key, Kind, NodeId, RequestId, Siblings, Span, Time};
 use std::collections::{BTreeMap, BTreeSet};
+
+/// For how long a write may be in flight before its receiver counts as stale. A timeout in its place would hide a backlog of a minute.
+const GRACE: Span = Span::from_millis(250);
 
 /// The stale copies and the hints of a cluster at one moment.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct CopySample {
-    /// The number of replicas of all keys, down or not, that lack one of the newest writes that were acknowledged over a timeout
-    /// ago, by the shortest timeout so far. Preloaded data counts as such a write.
+    /// The number of replicas of all keys, down or not, that lack an acknowledged write and hold no write that replaces it. Preloaded
+    /// data counts as such a write. A write that [is on its way](Recording::is_on_its_way) to a replica is not missing there.
     pub stale: usize,
     /// The number of hints on all nodes, except those of a former member that is down.
     pub hints: usize,
@@ -42,8 +44,7 @@ impl Recording {
     }
 
     fn sample_copies(&self, snapshot: &Snapshot, now: Time) -> CopySample {
-        // The last moment that lies over a timeout ago.
-        let due = now.as_micros().checked_sub(self.shortest_timeout(snapshot.position).as_micros() + 1);
+        let due = now.as_micros().checked_sub(GRACE.as_micros() + 1);
         let due = due.map_or(0, |micros| self.position_at(Time::from_micros(micros)));
         let stale = self.derived(|watch: &mut Option<Watch>| {
             watch.take_if(|it| it.position > snapshot.position || it.due > due);
@@ -51,25 +52,24 @@ impl Recording {
             Ledger::of(self, snapshot.position, |ledger| {
                 let history = ledger.history(self, snapshot.position);
                 watch.enter_due_writes(&history, ledger, due);
-                watch.count(&history, snapshot)
+                let is_excused = |write: &Op, node| self.is_on_its_way(write, node, snapshot.position, now);
+                watch.count(&history, ledger, snapshot, &is_excused)
             })
         });
         let holders = snapshot.nodes.iter().filter(|node| !is_abandoned(snapshot, node));
         CopySample { stale, hints: holders.map(|node| node.hints.len()).sum() }
     }
 
-    /// The shortest timeout up to a position, after which a missing write makes a [stale copy](CopySample::stale). By the one in force,
-    /// a raise would look like a recovery.
+    /// Whether a write is in flight to a node at this position and time, and has been for at most 250 ms.
     #[must_use]
-    pub fn shortest_timeout(&self, position: u64) -> Span {
-        let acts = self.trace().acts().take_while(|(at, _)| *at <= position);
-        let timeouts =
-            acts.filter_map(
-                |(_, event)| {
-                    if let Some(Act::Set(change)) = event.act() { change.timeout } else { None }
-                },
-            );
-        timeouts.fold(self.setup().config.timeout, Span::min)
+    pub fn is_on_its_way(&self, write: &Op, node: NodeId, position: u64, now: Time) -> bool {
+        write.sent.iter().map(|id| self.trace().message(*id)).any(|message| {
+            message.envelope.to == node
+                && message.envelope.message.kind() == Kind::Write
+                && message.sent_at <= position
+                && message.fate.is_none_or(|fate| fate.position > position)
+                && now <= message.sent + GRACE
+        })
     }
 }
 
@@ -103,7 +103,7 @@ impl Default for SampleCursor {
 #[derive(Clone)]
 struct Watch {
     position: u64,
-    /// The writes that were acknowledged up to this position are *due*: every replica should have them.
+    /// The writes that were acknowledged up to this position are *due*: they are too old to be on their way.
     due: u64,
     /// By key, the due writes that no other due write supersedes.
     newest: BTreeMap<Key, Vec<RequestId>>,
@@ -129,8 +129,7 @@ impl Watch {
 
     fn enter_due_writes(&mut self, history: &History<'_>, ledger: &Ledger, due: u64) {
         let op = |request: &RequestId| history.trace.op(*request);
-        let ended = ledger.between(self.due, due).iter().filter_map(|it| op(&it.request));
-        for write in ended.filter(|op| op.kind.is_write() && history.successful_end(op).is_some()) {
+        for write in acknowledged(history, ledger, self.due, due) {
             let newest = self.newest.entry(write.key.clone()).or_default();
             if !newest.iter().filter_map(op).any(|other| history.supersedes(other, write)) {
                 newest.retain(|other| !op(other).is_some_and(|other| history.supersedes(write, other)));
@@ -141,10 +140,21 @@ impl Watch {
         self.due = due;
     }
 
-    fn count(&mut self, history: &History<'_>, snapshot: &Snapshot) -> usize {
+    fn count(
+        &mut self,
+        history: &History<'_>,
+        ledger: &Ledger,
+        snapshot: &Snapshot,
+        is_excused: &dyn Fn(&Op, NodeId) -> bool,
+    ) -> usize {
         let trace = history.trace;
+        let mut recent: BTreeMap<&Key, Vec<&Op>> = BTreeMap::new();
+        for write in acknowledged(history, ledger, self.due, snapshot.position) {
+            recent.entry(&write.key).or_default().push(write);
+        }
         let suspects = std::mem::take(&mut self.suspects);
         let mut keys: BTreeSet<&Key> = BTreeSet::new();
+        keys.extend(recent.keys());
         let events = (self.position + 1..=snapshot.position).filter_map(|at| trace.event(at));
         if events.clone().any(|event| may_change_any_key(trace, event)) {
             keys.extend(self.newest.keys());
@@ -152,10 +162,16 @@ impl Watch {
             keys.extend(events.flat_map(|event| &event.notes).filter_map(changed_key).chain(&suspects));
         }
         let mut stale = 0;
-        for (key, newest) in keys.into_iter().filter_map(|key| self.newest.get_key_value(key)) {
+        for key in keys {
+            let is_stale = |node: &&NodeSnapshot| {
+                let lacks = |write: &Op| lacks(history, node.store.get(key), write);
+                let mut due = self.newest.get(key).into_iter().flatten().filter_map(|write| trace.op(*write));
+                let mut recent = recent.get(key).into_iter().flatten();
+                due.any(lacks) || recent.any(|write| lacks(write) && !is_excused(write, node.id))
+            };
             let owners = snapshot.owners(key);
-            let replicas = owners.iter().filter_map(|node| snapshot.nodes.get(node.index()));
-            let lacking = replicas.filter(|node| lacks_any(history, node.store.get(key), newest)).count();
+            let lacking =
+                owners.iter().filter_map(|node| snapshot.nodes.get(node.index())).filter(is_stale).count();
             if lacking > 0 {
                 self.suspects.insert(key.clone());
             }
@@ -166,15 +182,24 @@ impl Watch {
     }
 }
 
-/// Whether a copy lacks one of these writes, and has no write that replaces it. Once the tombstone of a delete has been collected, it
+/// The writes that were acknowledged after one position, and up to another.
+fn acknowledged<'a>(
+    history: &History<'a>,
+    ledger: &Ledger,
+    after: u64,
+    until: u64,
+) -> impl Iterator<Item = &'a Op> {
+    let ended = ledger.between(after, until).iter().filter_map(|it| history.trace.op(it.request));
+    ended.filter(|op| op.kind.is_write() && history.successful_end(op).is_some())
+}
+
+/// Whether a copy lacks a write, and has no write that replaces it. Once the tombstone of a delete has been collected, it
 /// is enough that the copy has none of the deleted values.
-fn lacks_any(history: &History<'_>, copy: Option<&Siblings>, writes: &[RequestId]) -> bool {
+fn lacks(history: &History<'_>, copy: Option<&Siblings>, write: &Op) -> bool {
     let versions = copy.map_or(&[][..], Siblings::versions);
     let held = || versions.iter().filter_map(|version| history.writer(version));
     let has_applied =
         |delete: &&Op| !held().any(|it| it.kind != OpKind::Delete && history.supersedes(delete, it));
-    writes.iter().filter_map(|write| history.trace.op(*write)).any(|write| {
-        let covers = |other: &Op| other.request == write.request || history.replaces(other, write);
-        !held().any(covers) && !history.collected_deletes(&write.key).filter(has_applied).any(covers)
-    })
+    let covers = |other: &Op| other.request == write.request || history.replaces(other, write);
+    !held().any(covers) && !history.collected_deletes(&write.key).filter(has_applied).any(covers)
 }

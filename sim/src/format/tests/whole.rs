@@ -207,7 +207,7 @@ fn the_other_side_of_a_comparison_keeps_data_and_ring_unless_it_changes_them() {
     let run = run("data.k = 'a'\nring.tokens = { A = 10, B = 50, C = 90 }\nstep = [{ get.key = 'k' }]");
     let other = |text| {
         let versus = Versus::parse(text, run.file(), &run.setup().config).unwrap();
-        let twin = run.twin(0..=run.len(), &versus, 1_000).unwrap();
+        let twin = crate::slices::at_once(run.twin(0..=run.len(), &versus, 1_000)).unwrap();
         (
             twin.run().ring().tokens().len(),
             twin.run().ring().merkle().leaves(),

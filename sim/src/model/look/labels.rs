@@ -95,7 +95,7 @@ const LABELS: &[&str] = &[
     // The count of a workload.
     "1 write lost", "{n} writes lost", "{n} of {all} failed", "{n} of {all} gets stale", "{n} of {all} ok",
     "{n} ok", "{n} stale", "{n} failed", "{n} pending", "1 request a second", "{n} requests a second",
-    "{n} of {all} puts failed", "{n} of {all} gets failed", "split brain on {keys}", "{n} overdue", "{count} so far",
+    "{n} of {all} puts failed", "{n} of {all} gets failed", "split brain on {keys}", "{n} overdue", "{n} without an answer", "{count} so far",
     "the first {n} requests", "the first {n} requests, at {rate} a second",
     "{keys} written on both sides", "{keys} written on both sides of the split", "{split}: {n} became siblings", "{split}: {n} kept only one side’s value",
     "1 concurrent write discarded", "{n} concurrent writes discarded",
@@ -106,7 +106,7 @@ const LABELS: &[&str] = &[
     // The rows of a workload's timeline.
     "Requests", "{n} a second", "Puts", "Gets", "99 % within {time}", "slowest {time}", "latency at the coordinator",
     "at the coordinator", "last {time}", "Stale copies", "{n} at {time}", "peak {n}", "hints held", "hints",
-    "{n} hints held", "0 since {time}", "overall",
+    "{n} hints held", "hints, merged by key", "{n} hints, merged by key", "0 since {time}", "overall",
     // The ring and the datacenters under a workload.
     "serves {share}", "served {share}", "% of requests served", "busiest: {node} serves {share}", "idlest: {node}, {share}",
     "load slows no node in this model", "{key}: {share}", "key", "some of {n} keys",
@@ -115,6 +115,14 @@ const LABELS: &[&str] = &[
     "{n} of {all} sent here failed", "no requests",
     // The headings of the two sides of a comparison. Each shows that side's settings, unless an author replaces it.
     "{left}", "{right}",
+    // The scoreboard of a comparison.
+    "Lost writes", "Keys with a split brain", "Failed requests", "Requests without an answer", "Stale gets",
+    "Stale copies after the workload", "Keys that keep only one side’s value", "Concurrent writes discarded",
+    "Gets that returned siblings", "Median of successful puts", "99 % of successful puts within", "Median of successful gets",
+    "99 % of successful gets within", "yes", "no", "violated", "not violated", "guaranteed", "not guaranteed",
+    "Pale rows may differ by chance.", "The numbers also depend on where the tokens fell.",
+    "Staleness is not compared: last-write-wins defines it by timestamps.",
+    "No request fails or is stale on either side, and no measure differs.",
     // Callouts that have no room.
     "callouts not shown: {n}",
 ];

@@ -10,7 +10,7 @@ use crate::recording::Recording;
 impl Twin {
     /// As [`Twin::repeat`], for an action within an exception. The original's changes of settings there lead back to its own, so
     /// this run makes others in their place.
-    pub(super) fn repeat_within(
+    pub(super) async fn repeat_within(
         &mut self,
         exception: &Exception,
         original: &Recording,
@@ -27,19 +27,19 @@ impl Twin {
             && let Some(opened) = self.action(opening)
         {
             let [own, borrowed] = [opened, self.run.len()].map(|at| self.run.snapshot(at).config);
-            self.insert_change(original, position, ConfigChange::between(&borrowed, &own), pending)?;
+            self.insert_change(original, position, ConfigChange::between(&borrowed, &own), pending).await?;
         }
-        self.repeat(original, position, act.clone(), pending)?;
+        self.repeat(original, position, act.clone(), pending).await?;
         if position == opening {
             let own = self.run.snapshot(self.run.len()).config;
             let change = ConfigChange::between(&own, &exception.settings.apply(&own));
-            self.insert_change(original, position, change, pending)?;
+            self.insert_change(original, position, change, pending).await?;
         }
         Ok(())
     }
 
     /// Changes settings at the moment of the original's action at `position`, without standing for that action.
-    fn insert_change(
+    async fn insert_change(
         &mut self,
         original: &Recording,
         position: u64,
@@ -47,7 +47,7 @@ impl Twin {
         pending: &mut Vec<&Op>,
     ) -> Result<(), TwinError> {
         if change != ConfigChange::default() {
-            self.repeat(original, position, Act::Set(change), pending)?;
+            self.repeat(original, position, Act::Set(change), pending).await?;
             self.actions.pop();
         }
         Ok(())

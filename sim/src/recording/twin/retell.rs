@@ -7,6 +7,7 @@ use crate::history::trace::What;
 use crate::model::act::{Act, Operation};
 use crate::model::scenario::ScenarioFile;
 use crate::recording::{Recording, picks};
+use crate::support::slices::at_once;
 use crate::support::spelling::read::grouped;
 use ringside_core::NodeId;
 
@@ -78,10 +79,11 @@ impl Recording {
         recasting: &Recasting,
     ) -> Result<Telling, String> {
         let mut twin = Twin::restarted(self, file, versus, self.most_repeated());
-        let (actions, scripted) = twin.retell(self, versus, recasting).map_err(|error| match error {
-            why @ TwinError::Unanswered(_) => why.to_string(),
-            TwinError::TooLong | TwinError::OutOfRoom => twin.run.too_long_to_repeat(),
-        })?;
+        let (actions, scripted) =
+            at_once(twin.retell(self, versus, recasting)).map_err(|error| match error {
+                why @ TwinError::Unanswered(_) => why.to_string(),
+                TwinError::TooLong | TwinError::OutOfRoom(_) => twin.run.too_long_to_repeat(),
+            })?;
         let mut run = twin.into_run();
         run.scripted = scripted;
         if self.scenario().until.is_none() {
@@ -110,7 +112,7 @@ impl Recording {
 impl Twin {
     /// Repeats the original's actions with the changes in `recasting`. Returns [`Telling::actions`], and how many of the rerun's
     /// actions come before the original's first manual one.
-    fn retell(
+    async fn retell(
         &mut self,
         original: &Recording,
         versus: &Versus,
@@ -118,7 +120,7 @@ impl Twin {
     ) -> Result<(Vec<u64>, usize), TwinError> {
         let added = |position| recasting.added.iter().filter(move |(before, _)| *before == position);
         for (_, act) in added(0) {
-            self.act(0, self.run.head.now(), 0, act.clone())?;
+            self.act(0, self.run.head.now(), 0, act.clone()).await?;
         }
         let mut pending = Vec::new();
         let mut actions = Vec::new();
@@ -129,38 +131,38 @@ impl Twin {
                 scripted.get_or_insert(self.run.acts.len());
             }
             for (_, act) in added(position) {
-                self.repeat(original, position, act.clone(), &mut pending)?;
+                self.repeat(original, position, act.clone(), &mut pending).await?;
             }
             if recasting.dropped.contains(&position) {
-                self.await_ended(&mut pending, position - 1)?;
+                self.await_ended(&mut pending, position - 1).await?;
                 let at = self.time(event.at);
-                self.run_while(|run| run.head.next_at().is_some_and(|next| next < at))?;
+                self.run_while(|run| run.head.next_at().is_some_and(|next| next < at)).await?;
             } else {
                 let mut act = versus.overriding(act);
                 if let Act::Operation(request) = &mut act
                     && recasting.crashed.contains(&request.via)
                 {
-                    self.await_ended(&mut pending, position - 1)?;
-                    self.ask_another(original, position, request)?;
+                    self.await_ended(&mut pending, position - 1).await?;
+                    self.ask_another(original, position, request).await?;
                 }
-                self.repeat(original, position, act, &mut pending)?;
+                self.repeat(original, position, act, &mut pending).await?;
                 pending.extend(original.begun_by(event));
             }
             actions.push(self.run.len());
         }
-        self.run_as_far_as(original, original.len(), &mut pending)?;
+        self.run_as_far_as(original, original.len(), &mut pending).await?;
         Ok((actions, scripted.unwrap_or(self.run.acts.len())))
     }
 
     /// Redirects the request at `position` of the original to another node, if the node that it contacts is down in this run but
     /// was not down in the original.
-    fn ask_another(
+    async fn ask_another(
         &mut self,
         original: &Recording,
         position: u64,
         request: &mut Operation,
     ) -> Result<(), TwinError> {
-        let [then, now] = self.before(original, position)?;
+        let [then, now] = self.before(original, position).await?;
         let is_down = |snapshot: &Snapshot| snapshot.nodes[request.via.index()].state == NodeState::Down;
         if is_down(&now)
             && !is_down(&then)

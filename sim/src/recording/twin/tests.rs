@@ -8,7 +8,7 @@ fn twin_of(file: &str, versus: &str) -> Option<(Recording, Twin)> {
     let mut run = Recording::open(ScenarioFile::parse(file).unwrap(), Vec::new());
     run.run(20_000).then_some(())?;
     let versus = Versus::parse(versus, run.file(), &run.setup().config).unwrap();
-    let twin = run.twin(0..=run.len(), &versus, 40_000).unwrap();
+    let twin = at_once(run.twin(0..=run.len(), &versus, 40_000)).unwrap();
     Some((run, twin))
 }
 
@@ -68,7 +68,7 @@ fn a_set_step_does_not_undo_the_difference() {
 fn a_twin_that_takes_too_many_events_is_given_up() {
     let (run, _) = twin_of("ringside = 1\nstep = [{ at = '9s', crash = 'A' }]", "").unwrap();
     let versus = Versus::parse("r=1", run.file(), &run.setup().config).unwrap();
-    assert_eq!(run.twin(0..=run.len(), &versus, 10).err(), Some(TwinError::TooLong));
+    assert_eq!(at_once(run.twin(0..=run.len(), &versus, 10)).err(), Some(TwinError::TooLong));
 }
 
 /// The number of failed requests at W = 3: in the twin of a run at a lower W, and in a run of the file itself.

@@ -10,7 +10,6 @@ use crate::paint::png;
 use crate::state::{OpenDialog, UiAction, file_name};
 use ringside_player::Seek;
 
-use ringside_scene::compare::Pair;
 use ringside_scene::{StageView, figure, svg};
 use yew::prelude::*;
 
@@ -39,9 +38,10 @@ pub(crate) fn SavePicture() -> Html {
     };
     let options: Vec<_> =
         super::views(&page).map(|view| (view.name().to_owned(), view.title().to_owned())).collect();
-    let compared = page
-        .session()
-        .pair(|pair| Ok((figure::pair_marks(pair, *picture), Pair::SIZE, pair.alternative(*picture))));
+    let compared = page.session().pair(|pair| {
+        let (marks, size) = figure::pair_marks(pair, *picture);
+        Ok((marks, size, pair.alternative(*picture)))
+    });
     let drawn = compared.unwrap_or_else(|| {
         page.with_scene(|scene| {
             let (marks, size) = picture.draw(scene, picture.size())?;

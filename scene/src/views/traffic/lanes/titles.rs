@@ -5,6 +5,7 @@ use crate::facts::incidents::{Incident, Kind, MemberChange, NodeFault};
 use crate::facts::sites::{self, Bundle, Grouped};
 use crate::narration::{label, settings, text};
 use ringside_core::NodeId;
+use ringside_core::order::by_number;
 use ringside_sim::faults::{Fault, LinkFault};
 use ringside_sim::vocabulary::SETTINGS;
 
@@ -16,9 +17,28 @@ pub(super) struct Title {
     pub(super) words: String,
 }
 
+/// Whether all partitions of a timeline have the same sides. Otherwise each names its sides, and so gets a lane of its own.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Partitions {
+    Equal,
+    Various,
+}
+
+impl Partitions {
+    pub(super) fn of(incidents: &[Incident]) -> Self {
+        let mut all = incidents.iter().filter_map(|incident| {
+            if let Kind::Cluster(Fault::Partition(sides)) = &incident.kind { Some(sides) } else { None }
+        });
+        let first = all.next();
+        let is_first =
+            |sides: &Vec<Vec<NodeId>>| first.is_some_and(|it| sides.iter().all(|side| it.contains(side)));
+        if all.all(is_first) { Self::Equal } else { Self::Various }
+    }
+}
+
 impl Title {
     /// A title for each site, further node or bundle of links of the incident.
-    pub(super) fn all(view: &View<'_>, incident: &Incident) -> Vec<Self> {
+    pub(super) fn all(view: &View<'_>, incident: &Incident, partitions: Partitions) -> Vec<Self> {
         let cluster = incident.cluster(view);
         let grouped = |nodes: &[NodeId]| Grouped::within(view.setup(), &cluster, nodes);
         match &incident.kind {
@@ -42,7 +62,7 @@ impl Title {
                 sites::bundles(links).iter().map(title).collect()
             }
             Kind::Cluster(Fault::Partition(sides)) => {
-                vec![Self::plain(of_partition(view, &cluster, sides))]
+                vec![Self::plain(of_partition(view, &cluster, sides, partitions))]
             }
             Kind::Cluster(fault) => vec![Self::plain(of_cluster(view, fault))],
             Kind::Setting(index, change) => {
@@ -117,12 +137,21 @@ fn of_cluster(view: &View<'_>, fault: &Fault) -> String {
     }
 }
 
-/// The word for a partition, with its sides if any of them has a whole site.
-fn of_partition(view: &View<'_>, cluster: &[NodeId], sides: &[Vec<NodeId>]) -> String {
+/// The word for a partition, with its sides if any of them has a whole site, or if another partition has other sides.
+fn of_partition(
+    view: &View<'_>,
+    cluster: &[NodeId],
+    sides: &[Vec<NodeId>],
+    partitions: Partitions,
+) -> String {
     let word = view.word("partition");
-    let sides = sites::of_sides(view.setup(), cluster, sides);
-    if word.is_empty() || sides.iter().all(|side| side.sites.is_empty()) {
+    let mut sides = sites::of_sides(view.setup(), cluster, sides);
+    if word.is_empty() || partitions == Partitions::Equal && sides.iter().all(|side| side.sites.is_empty()) {
         return word;
+    }
+    // The order in which a step lists the sides makes no other partition.
+    if partitions == Partitions::Various {
+        by_number(&mut sides, |side| side.others.first().map_or(0, |node| node.index() as u64 + 1));
     }
     format!("{word} {}", label::joined(sides.iter().map(|side| label::grouped(view, side)), " | "))
 }
