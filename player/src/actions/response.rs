@@ -12,7 +12,7 @@ use crate::refusal::Refusal;
 use crate::scenes::Scenes;
 use crate::stage::sliders::Quorum;
 use ringside_scene::StageView;
-use ringside_scene::compare::{Comparison, has_trouble};
+use ringside_scene::compare::has_trouble;
 use ringside_sim::{Act, ConfigChange};
 
 /// How the stage shows the effect of a changed setting.
@@ -127,7 +127,7 @@ fn replay_transfer(deck: &mut Deck, from: u64) {
 
 /// Ends a comparison before an action. The controls show the right side's settings, so the run takes those.
 pub(super) fn adopt_right_side(deck: &mut Deck, activity: &mut Activity) -> Result<(), Refusal> {
-    let Some(shown) = deck.stage.comparison().map(Comparison::config) else { return Ok(()) };
+    let Some(shown) = deck.stage.right_config() else { return Ok(()) };
     turn::wait_for(deck, activity, &Turn::Setting);
     let now = deck.run.snapshot().config.clone();
     let change = ConfigChange::between(&now, &shown);

@@ -40,15 +40,8 @@ impl Deck {
     fn begin_comparison(&mut self, pending: Pending) -> Result<(), String> {
         self.playback.stop();
         self.stage.pending = Some(pending);
-        self.compare_on(if planned_requests(self.run.recording()) <= FEW_REQUESTS {
-            SLICES_AT_ONCE
-        } else {
-            1
-        })?;
-        if self.stage.pending.is_some() {
-            self.playback.notify("Busy: simulating both runs to their ends …");
-        }
-        Ok(())
+        let is_short = planned_requests(self.run.recording()) <= FEW_REQUESTS;
+        self.compare_on(if is_short { SLICES_AT_ONCE } else { 1 })
     }
 
     /// Works on the pending comparison for at most this many slices, and opens it once it is ready. The error is a clause.
@@ -107,9 +100,7 @@ impl Deck {
 
     /// Ends the comparison, if there is one. The clock goes back to where it stood.
     pub(crate) fn end_comparison(&mut self) {
-        if self.stage.pending.take().is_some() {
-            self.playback.say("");
-        }
+        self.stage.pending = None;
         if let Some(spot) = self.stage.compared().map(Compared::return_spot) {
             self.playback.stop();
             self.run.move_to_spot(spot);
@@ -121,10 +112,7 @@ impl Deck {
     pub(crate) fn change_right_side(&mut self, change: &ConfigChange) -> Result<(), Refusal> {
         let Some(compared) = self.stage.compared() else { return Ok(()) };
         let comparison = Rc::clone(compared.comparison());
-        let versus = match self.stage.pending.as_ref().map(|pending| &pending.right_side) {
-            Some(RightSide::Changed(earlier)) => earlier.with(change),
-            Some(RightSide::Suggested | RightSide::Named(_)) | None => comparison.versus().with(change),
-        };
+        let versus = self.stage.changed_versus().unwrap_or(comparison.versus()).with(change);
         let left = self.run.recording().clone();
         let pending = Pending::new(RightSide::Changed(Box::new(versus.clone())), async move {
             let changed = comparison.with(&left, &versus).await;

@@ -94,7 +94,7 @@ impl Session {
     /// What leads the playground's caption: a status that the picture does not show, or what the last action has skipped or replaced of the
     /// visitor's run or settings, or else the [prelude](Session::prelude).
     pub fn notice(&self) -> Option<&str> {
-        let status = self.deck.playback.status().unseen();
+        let status = self.busy().or_else(|| self.deck.playback.status().unseen());
         status
             .or_else(|| self.history.notice(&self.deck).filter(|_| !self.is_close_up()))
             .or_else(|| self.prelude())

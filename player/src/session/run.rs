@@ -174,12 +174,17 @@ impl Session {
 
     /// The status line.
     pub fn status(&self) -> &str {
-        self.deck.playback.status().text()
+        self.busy().unwrap_or_else(|| self.deck.playback.status().text())
+    }
+
+    /// The status while a comparison is pending. It is not stored, so that it ends with whatever cancels that.
+    pub(super) fn busy(&self) -> Option<&str> {
+        self.is_comparing().then_some("Busy: simulating both runs to their ends …")
     }
 
     /// The kind of the first sentence of the status line.
     pub const fn status_kind(&self) -> StatusKind {
-        self.deck.playback.status().kind()
+        if self.is_comparing() { StatusKind::Notice } else { self.deck.playback.status().kind() }
     }
 
     /// Whether the status line still shows the warning.

@@ -20,9 +20,11 @@ pub(crate) mod tuning;
 
 use crate::run::Run;
 use compared::Compared;
-use pending::Pending;
+use pending::{Pending, RightSide};
+use ringside_core::Config;
 use ringside_scene::StageView;
 use ringside_scene::compare::{Comparison, Progress};
+use ringside_sim::Versus;
 use ringside_sim::lesson::Spot;
 use sketch::Sketch;
 use sliders::Quorum;
@@ -202,6 +204,17 @@ impl Stage {
     /// The comparison, and the moment of it that is shown.
     pub(crate) fn compared_progress(&self, run: &Run) -> Option<(&Comparison, Progress)> {
         self.comparison().zip(self.compared().map(|compared| compared.progress(run)))
+    }
+
+    /// The settings of the comparison's right side, with the changes that are still being simulated.
+    pub(crate) fn right_config(&self) -> Option<Config> {
+        let comparison = self.comparison()?;
+        Some(self.changed_versus().map_or_else(|| comparison.config(), Versus::config))
+    }
+
+    /// The right side that the visitor has changed, while its comparison is pending.
+    pub(crate) fn changed_versus(&self) -> Option<&Versus> {
+        if let RightSide::Changed(versus) = &self.pending.as_ref()?.right_side { Some(versus) } else { None }
     }
 
     /// The settings of the comparison's right side, as a link has them.

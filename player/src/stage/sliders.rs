@@ -3,7 +3,6 @@
 use super::Stage;
 use crate::run::Run;
 use ringside_core::Config;
-use ringside_scene::compare::Comparison;
 use ringside_scene::text;
 use ringside_sim::{ConfigChange, Setup};
 
@@ -90,10 +89,7 @@ impl Stage {
     /// The settings that the controls change: those where the clock stands, those of the right side of a comparison, or those
     /// that the reader has chosen for a lesson's task.
     pub(crate) fn tuned_config(&self, run: &Run) -> Config {
-        self.comparison()
-            .map(Comparison::config)
-            .or_else(|| run.attempted_config())
-            .unwrap_or_else(|| run.next_config())
+        self.right_config().or_else(|| run.attempted_config()).unwrap_or_else(|| run.next_config())
     }
 
     /// [`Stage::tuned_config`], with the value of the slider that is being dragged.

@@ -160,7 +160,7 @@ const LATE_OUTAGE: &str = "ringside = 2\ncluster = { nodes = 3, quorum = 'strict
     step = [{ workload = { rate = 300, for = '40s', keys = 20 } }, { at = '38s', crash = 'C' }]";
 
 fn late_outage() -> Session {
-    Session::open(ScenarioFile::parse(LATE_OUTAGE).unwrap(), Vec::new())
+    Session::open(ScenarioFile::parse(LATE_OUTAGE).expect("it is valid"), Vec::new())
 }
 
 /// Simulates as a host does. Returns the number of slices.
@@ -187,6 +187,11 @@ fn a_long_comparison_is_simulated_in_slices_and_has_no_scoreboard_until_it_is_wh
         session.handle(Action::Set(Setting::Quorum(quorum, value))).unwrap();
     }
     assert_eq!(counts_of_sides(&session), [two, three], "the picture stays meanwhile");
+    assert_eq!(
+        [session.shown_config().r, session.shown_config().w],
+        [3, 1],
+        "the sliders stay where they were left"
+    );
     await_comparison(&mut session);
     assert_eq!(session.comparison().unwrap().right_side(), "R = 3 and W = 1");
 }

@@ -310,6 +310,9 @@ impl<'a> Pair<'a> {
             let side = if scene.side == Some(0) { "left" } else { "right" };
             view.omitted(&scene, size).into_iter().map(move |what| format!("{what} of the {side} side"))
         };
+        if self.panels(view, room.before_scaling(slide_scale(room))).is_empty() {
+            return vec!["the timelines of both sides".to_owned()];
+        }
         self.drawn(view, room).flat_map(of_side).collect()
     }
 

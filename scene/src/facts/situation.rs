@@ -42,8 +42,13 @@ pub(crate) enum Trouble {
 
 /// The cause of a split brain, of failures or of stale gets, as far as the run shows it.
 pub(crate) enum Cause<'a> {
-    /// Both sides of the partition have written a key. Their quorums could not be disjoint without fallbacks.
-    SplitBrain { needs_fallbacks: bool },
+    /// Both sides of the partition have written a key.
+    SplitBrain {
+        /// Whether any two write quorums would overlap without fallbacks.
+        needs_fallbacks: bool,
+        /// Whether a get has [missed the other side's write](Cause::StaleAcrossPartition), too.
+        has_stale_get: bool,
+    },
     /// Requests of this kind, or else of both, fail because fewer than `need` of the nodes that would count can be reached.
     NoQuorum { kind: Option<RequestKind>, need: u32, has_fallbacks: bool },
     /// Requests fail because no member runs.
@@ -144,11 +149,12 @@ impl<'a> Requests<'_, 'a> {
         let is_split = trouble == Some(&Trouble::Partition);
         let cause = match harm {
             TrafficHarm::SplitBrain if is_split => self.split_brain(),
-            TrafficHarm::Failures => match self.failure(trouble)? {
+            TrafficHarm::Failures => {
+                let failure = self.failure(trouble)?;
                 // The stale gets of a partition last, and would take turns with its first timeouts.
-                Cause::Undetected if is_split => self.stale_get().or(Some(Cause::Undetected)),
-                failure => Some(failure),
-            },
+                let is_passing = is_split && matches!(failure, Cause::Undetected);
+                is_passing.then(|| self.stale_get()).flatten().or(Some(failure))
+            }
             TrafficHarm::StaleGets => self.stale_get(),
             // The caption names harm to data without a cause. The last two are known only at a workload's end.
             TrafficHarm::LostWrites
@@ -170,8 +176,10 @@ impl<'a> Requests<'_, 'a> {
         let needs_fallbacks = has_plain_quorums(self.view)
             && snapshot.config.quorum == Quorum::Sloppy
             && 2 * self.need(RequestKind::Puts) > snapshot.replicas();
-        (recording.split_brain_between(self.since, position).keys > 0)
-            .then_some(Cause::SplitBrain { needs_fallbacks })
+        (recording.split_brain_between(self.since, position).keys > 0).then(|| Cause::SplitBrain {
+            needs_fallbacks,
+            has_stale_get: matches!(self.stale_get(), Some(Cause::StaleAcrossPartition)),
+        })
     }
 
     /// The time by which the first requests would have timed out.

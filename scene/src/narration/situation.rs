@@ -21,14 +21,12 @@ pub(crate) fn of_cause(view: &View<'_>, trouble: Option<&Trouble>, cause: &Cause
     let lead =
         |otherwise: &str| trouble.map_or_else(|| otherwise.to_owned(), |trouble| of_trouble(view, trouble));
     match *cause {
-        Cause::SplitBrain { needs_fallbacks: true } => Sentence::new(
-            lead(""),
-            "Fallbacks let both sides write the same keys: a split brain. A get can miss the other side’s puts.",
-        ),
-        Cause::SplitBrain { needs_fallbacks: false } => Sentence::new(
-            lead(""),
-            "Both sides write the same keys: a split brain. A get can miss the other side’s puts.",
-        ),
+        Cause::SplitBrain { needs_fallbacks, has_stale_get } => {
+            let writers = if needs_fallbacks { "Fallbacks let both sides" } else { "Both sides" };
+            let stale =
+                if has_stale_get { "Some gets are stale: they miss the other side’s puts." } else { "" };
+            Sentence::new(lead(""), format!("{writers} write the same keys: a split brain.")).and(stale)
+        }
         Cause::NoQuorum { kind, need, has_fallbacks } => {
             Sentence::new(lead(""), no_quorum(view, trouble, kind, need, has_fallbacks))
         }

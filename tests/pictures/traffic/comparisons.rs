@@ -173,12 +173,12 @@ fn deleted_data_that_comes_back_on_both_sides_is_blamed_on_neither() {
 }
 
 #[test]
-fn writes_that_only_one_side_discards_are_named_by_their_property() {
+fn writes_that_only_one_side_discards_are_counted() {
     let file = "ringside = 2\nnetwork.delay = '10ms'
         cluster = { nodes = 3, versions = 'lww', quorum = 'strict', r = 3, w = 1 }
         step = [{ workload = { rate = 200, for = '1s', keys = 2, clients = 4 } }]";
     let told = scores(file, "w=3");
-    assert!(told.contains("No lost writes: not violated against violated."), "{told}");
+    assert!(told.contains("Concurrent writes discarded: 0 against "), "{told}");
 }
 
 #[test]

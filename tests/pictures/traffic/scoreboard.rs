@@ -119,10 +119,16 @@ pub(super) fn check(pair: &Pair<'_>, file: &str) -> Vec<Score> {
     let place = format!("{scores:#?}\n{file}");
     let row = |label: &str| scores.iter().find(|it| it.label == label);
     let versions_differ = sides[0].is_lww() != sides[1].is_lww();
+    let discards = sides.each_ref().map(|it| it.run.losses(&it.run.snapshot(it.run.len())).discarded > 0);
+    let one_side_discards = discards[0] != discards[1];
     for (index, ((label, left), (_, right))) in
         sides[0].counts().into_iter().zip(sides[1].counts()).enumerate()
     {
-        let applies = if label == "Stale gets" { !versions_differ } else { index < 5 || versions_differ };
+        let applies = if label == "Stale gets" {
+            !versions_differ
+        } else {
+            index < 5 || versions_differ || one_side_discards
+        };
         let wanted = (applies && left + right > 0).then(|| [left, right].map(grouped));
         assert_eq!(row(label).map(|it| it.cells.clone()), wanted, "{label}: {place}");
         let may_be_ruled_out = left.min(right) == 0 && !label.contains("equests");
@@ -235,7 +241,7 @@ fn check_comparisons(seeds: Range<u64>) -> Vec<String> {
             "w=3",
             "timeout=1s",
             "vnodes=3",
-            "hinted_handoff=false",
+            "read_repair=off",
         ]);
         let file = format!("{file}\n# versus {versus}");
         let scores = compared(&mut run(&file), versus, |pair| check(pair, &file));
@@ -293,7 +299,14 @@ fn a_difference_that_a_guarantee_explains_is_not_pale() {
         ]";
     let told = scores(split, "w=quorum");
     assert!(told.contains("Keys with a split brain: 2 against 0. Failed requests: 0 against "), "{told}");
-    assert!(!told.contains("discarded"), "both sides have the same versions: {told}");
+    assert!(
+        told.contains("one side’s value: 2 against 0. Concurrent writes discarded: 0 against "),
+        "{told}"
+    );
+    assert!(
+        !told.contains("No lost writes"),
+        "slower puts overlap, which must not look worse than a split brain: {told}"
+    );
 }
 
 #[test]

@@ -134,7 +134,7 @@ impl Evidence<'_> {
     fn unsupported(&self, caption: &str) -> Option<&'static str> {
         let now = self.session.snapshot();
         let is_recovery = caption.contains(" mended ");
-        let rules: [(&str, &dyn Fn() -> bool); 22] = [
+        let rules: [(&str, &dyn Fn() -> bool); 24] = [
             ("Requests succeed.", &|| self.failed().next().is_none() && !self.has_stale_get()),
             ("requests succeed", &|| !self.has_recent_failure()),
             ("still make a quorum", &|| self.failed().next().is_none() && !self.has_key_without_quorum()),
@@ -147,6 +147,10 @@ impl Evidence<'_> {
             ("paused node time out", &|| self.failed().any(|op| !now.nodes[op.via.index()].runs())),
             ("failed since", &|| self.failed().next().is_some() != caption.contains("No request")),
             ("other side’s puts", &|| self.has_missed_other_side()),
+            ("a split brain", &|| {
+                now.is_split() && self.session.recording().split_brain(now.position).keys > 0
+            }),
+            ("Fallbacks let", &|| self.has_fallback()),
             ("were stale", &|| self.has_stale_get()),
             ("gets time out", &|| {
                 self.failed().all(|op| !op.kind.is_write()) && self.failed().next().is_some()

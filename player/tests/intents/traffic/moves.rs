@@ -106,6 +106,7 @@ fn a_partition_gives_stale_gets_and_keys_that_both_sides_wrote() {
         assert!(after(&mut session, [Action::Act(Act::Partition(vec![vec![C, D]]))]).counts().stale > 0);
         assert!(session.recording().split_brain(session.position()).keys > 0);
         assert_says(&session, "Fallbacks let both sides write the same keys: a split brain.");
+        assert_says(&session, "they miss the other side’s puts");
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::Measure;
 use crate::facts::totals::TrafficHarm;
-use ringside_core::{Config, Span};
+use ringside_core::{Config, Span, Versions};
 use ringside_sim::guarantee::Settings;
 use ringside_sim::traffic::Requests;
 use ringside_sim::{Act, Claim, Recording};
@@ -15,13 +15,18 @@ pub(super) struct Guarantees {
     pub(super) ends_with_fresh_reads: bool,
     /// Whether any two writes of a key have a replica in common, which rules out a split brain.
     has_overlapping_writes: bool,
+    versions: Versions,
 }
 
 impl Guarantees {
     /// The guarantees between two positions.
     pub(super) fn of(run: &Recording, from: u64, to: u64) -> Self {
-        let mut all =
-            Self { has_fresh_reads: true, ends_with_fresh_reads: true, has_overlapping_writes: true };
+        let mut all = Self {
+            has_fresh_reads: true,
+            ends_with_fresh_reads: true,
+            has_overlapping_writes: true,
+            versions: run.setup().config.versions,
+        };
         for (position, event) in run.trace().acts() {
             let brings_settings = matches!(event.act(), Some(Act::Workload(_) | Act::Set(_)));
             if !brings_settings || !(from..=to).contains(&position) || !run.is_under_load(position) {
@@ -46,11 +51,13 @@ impl Guarantees {
 pub(super) fn explains_counts(measure: Measure, counts: [usize; 2], guarantees: [Guarantees; 2]) -> bool {
     let less = usize::from(counts[1] < counts[0]);
     let has_alone = |has: fn(Guarantees) -> bool| has(guarantees[less]) && !has(guarantees[1 - less]);
+    let versions_differ = guarantees[0].versions != guarantees[1].versions;
     let is_ruled_out = match measure {
         Measure::Harm(TrafficHarm::LostWrites | TrafficHarm::Resurrection) => return false,
         Measure::Harm(TrafficHarm::SplitBrain) => has_alone(|it| it.has_overlapping_writes),
         Measure::Harm(TrafficHarm::StaleGets) => has_alone(|it| it.has_fresh_reads),
-        Measure::OverwrittenKeys | Measure::DiscardedWrites | Measure::SiblingGets => true,
+        Measure::OverwrittenKeys => versions_differ || has_alone(|it| it.has_overlapping_writes),
+        Measure::DiscardedWrites | Measure::SiblingGets => versions_differ,
         Measure::Harm(TrafficHarm::Failures | TrafficHarm::Unanswered | TrafficHarm::StaleCopies)
         | Measure::Latency(..)
         | Measure::Property(_) => false,

@@ -147,18 +147,20 @@ async fn totals(sides: [Outcome<'_>; 2]) -> [Totals; 2] {
     [of_side(0).await, of_side(1).await]
 }
 
-/// Each count on both sides. What follows from the kind of versions is compared only if that differs: otherwise it only measures how
-/// much requests overlap.
+/// Each count on both sides. Discarded writes and siblings mostly measure how much requests overlap. So they are compared only if the
+/// kind of versions differs, or if only one side discards a write.
 fn counts(totals: &[Totals; 2], versions_differ: bool) -> impl Iterator<Item = (Measure, [usize; 2])> {
     let both = |count: fn(&Totals) -> usize| totals.each_ref().map(count);
     let harms =
         TrafficHarm::ALL.map(|harm| (Measure::Harm(harm), totals.each_ref().map(|it| it.count(harm))));
+    let discarded = both(|it| it.losses.discarded);
     let of_versions = [
         (Measure::OverwrittenKeys, both(|it| it.split.overwritten)),
-        (Measure::DiscardedWrites, both(|it| it.losses.discarded)),
+        (Measure::DiscardedWrites, discarded),
         (Measure::SiblingGets, both(|it| it.traffic.sibling_gets())),
     ];
-    harms.into_iter().chain(of_versions.into_iter().filter(move |_| versions_differ))
+    let are_compared = versions_differ || (discarded[0] == 0) != (discarded[1] == 0);
+    harms.into_iter().chain(of_versions.into_iter().filter(move |_| are_compared))
 }
 
 /// The rows of one kind of request. Beside the medians, the tails get a row only if they differ by more than chance.

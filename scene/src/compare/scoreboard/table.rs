@@ -4,7 +4,7 @@ use super::properties::Standing;
 use super::{Cell, Measure, Row, Scoreboard};
 use crate::Size;
 use crate::draw::label::Label;
-use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke};
+use crate::draw::mark::{Anchor, Ink, Lettering, Mark, Point, Stroke};
 use crate::draw::parts::{left, right, transform, wrapped};
 use ringside_sim::look::Words;
 
@@ -22,7 +22,7 @@ const USUAL_WIDTH: f64 = 480.0;
 /// The largest share of the width that the column of one side may take.
 const MOST_FOR_SIDE: f64 = 0.28;
 /// The most lines of a column's heading.
-const HEADING_LINES: usize = 3;
+const HEADING_LINES: usize = 8;
 
 /// A scoreboard, laid out for a width.
 pub(crate) struct Table {
@@ -53,25 +53,12 @@ impl Table {
             board.rows.iter().for_each(|row| table.add_row(row, words, &columns));
             table.add_rule();
         }
-        // Without rows, the notes are all that the picture concludes.
-        let (lettering, ink, x) = if board.rows.is_empty() {
-            (Lettering::plain(FONT), Ink::Text, columns.width / 2.0)
-        } else {
-            (left(SMALL_FONT), Ink::Muted, 0.0)
-        };
-        for line in wrapped(&board.notes(words).join(" "), lettering, columns.width)
-            .into_iter()
-            .filter(|it| !it.is_empty())
-        {
-            let height = lettering.size * (LEADING + ROW_PADDING);
-            table.marks.push(Mark::text(
-                Point::new(x, table.size.height + height / 2.0),
-                line,
-                lettering,
-                ink,
-            ));
-            table.size.height += height;
+        if let Some(legend) = board.legend(words) {
+            table.add_note(&legend, left(SMALL_FONT), Ink::Muted);
         }
+        // Without rows, the remarks are all that the picture concludes.
+        let lettering = if board.rows.is_empty() { Lettering::plain(FONT) } else { left(SMALL_FONT) };
+        board.remarks(words).for_each(|remark| table.add_note(&remark, lettering, Ink::Text));
         table
     }
 
@@ -89,8 +76,7 @@ impl Table {
 
     fn add_headings(&mut self, titles: &[String; 2], columns: &Columns) {
         let lettering = right(columns.font).bold();
-        let headings =
-            titles.each_ref().map(|title| lines_within(title, lettering, columns.side, HEADING_LINES));
+        let headings = titles.each_ref().map(|title| lines_of_heading(title, lettering, columns.side));
         let lines = headings[0].len().max(headings[1].len());
         for (heading, x) in headings.into_iter().zip(columns.right_edges()) {
             let top = (lines - heading.len()) as f64 * columns.font * LEADING;
@@ -130,6 +116,15 @@ impl Table {
         }
     }
 
+    fn add_note(&mut self, note: &str, lettering: Lettering, ink: Ink) {
+        let x = if lettering.anchor == Anchor::Start { 0.0 } else { self.size.width / 2.0 };
+        let height = lettering.size * (LEADING + ROW_PADDING);
+        for line in wrapped(note, lettering, self.size.width).into_iter().filter(|line| !line.is_empty()) {
+            self.marks.push(Mark::text(Point::new(x, self.size.height + height / 2.0), line, lettering, ink));
+            self.size.height += height;
+        }
+    }
+
     fn add_rule(&mut self) {
         const SPACE: f64 = 2.0;
         let y = self.size.height + SPACE;
@@ -147,11 +142,12 @@ impl Columns {
         let widest =
             |texts: &mut dyn Iterator<Item = String>| texts.map(|it| bold.width(&it)).fold(0.0, f64::max);
         let values = widest(&mut board.rows.iter().flat_map(|row| row.values(words)));
+        let longest_word = widest(&mut titles.iter().flat_map(|title| title.split(' ').map(str::to_owned)));
         let labels = board.rows.iter().map(|row| left(font).width(&row.label(words))).fold(0.0, f64::max);
         let left_over = (room - labels) / 2.0 - GUTTER;
+        let offered = left_over.max(room * MOST_FOR_SIDE - GUTTER);
         let side =
-            widest(&mut titles.iter().cloned()).min(left_over.max(room * MOST_FOR_SIDE - GUTTER)).max(values);
-        let side = side.min(room / 3.0);
+            widest(&mut titles.iter().cloned()).min(offered).max(values).max(longest_word).min(room / 3.0);
         Self { font, side, width: (labels + 2.0 * (side + GUTTER)).max(USUAL_WIDTH).min(room) }
     }
 
@@ -162,6 +158,15 @@ impl Columns {
     fn height_of(&self, lines: usize) -> f64 {
         self.font * (ROW_PADDING + LEADING * lines as f64)
     }
+}
+
+/// The lines of a column's heading. A setting stays with its value if the two fit on one line.
+fn lines_of_heading(title: &str, lettering: Lettering, width: f64) -> Vec<String> {
+    const UNBROKEN: &str = "\u{a0}=\u{a0}";
+    let lines = lines_within(&title.replace(" = ", UNBROKEN), lettering, width, HEADING_LINES);
+    let lines: Vec<String> = lines.iter().map(|line| line.replace(UNBROKEN, " = ")).collect();
+    let fits = lines.iter().all(|line| lettering.width(line) <= width);
+    if fits { lines } else { lines_within(title, lettering, width, HEADING_LINES) }
 }
 
 /// A text on at most `most` lines of a width. The last line takes all that remains.

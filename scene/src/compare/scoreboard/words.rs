@@ -8,11 +8,12 @@ use crate::narration::text;
 use ringside_sim::look::Words;
 
 impl Scoreboard {
-    /// The lines beneath the rows.
-    pub(super) fn notes(&self, words: &Words) -> Vec<String> {
-        let has_pale_rows = self.rows.iter().any(|row| row.is_within_chance);
-        let chance = has_pale_rows.then(|| words.say("Pale rows may differ by chance.", &[]));
-        chance.into_iter().chain(self.remarks(words)).filter(|note| !note.is_empty()).collect()
+    /// What the pale rows mean, if there are any.
+    pub(super) fn legend(&self, words: &Words) -> Option<String> {
+        self.rows
+            .iter()
+            .any(|row| row.is_within_chance)
+            .then(|| words.say("Pale rows may differ by chance.", &[]))
     }
 
     /// The table in sentences. `names` are the settings of each side.
@@ -27,7 +28,8 @@ impl Scoreboard {
         heading.into_iter().chain(self.rows.iter().map(sentence)).chain(self.remarks(words)).collect()
     }
 
-    fn remarks(&self, words: &Words) -> impl Iterator<Item = String> {
+    /// The sentences beneath the rows.
+    pub(super) fn remarks(&self, words: &Words) -> impl Iterator<Item = String> {
         let is_calm = self.rows.is_empty() && !self.omits_staleness;
         let labels = [
             is_calm.then_some("No request fails or is stale on either side, and no measure differs."),

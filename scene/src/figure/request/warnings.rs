@@ -98,9 +98,7 @@ impl Request {
 
     /// The advice for a figure that lacks something. A size is tried before it is suggested, the author's own width first.
     fn remedy(&self, drawn: Drawn<'_, '_>, shown: StageView) -> String {
-        let own = self
-            .size
-            .filter(|_| Extent::suits(drawn.scene().view.recording) || matches!(drawn, Drawn::One(_)));
+        let own = self.size.filter(|_| drawn.can_grow());
         let growing = own.map(|Size { width, .. }| (Sizing::Width(width), (width as u32).to_string()));
         let wider = SUGGESTED_SIZES.map(|(width, height)| {
             (Sizing::Given(Size { width, height }), format!("{}x{}", width as u32, height as u32))
@@ -155,6 +153,14 @@ impl Request {
 }
 
 impl Drawn<'_, '_> {
+    /// Whether the figure takes the height that it needs, unless one is given.
+    fn can_grow(self) -> bool {
+        match self {
+            Self::One(_) => true,
+            Self::Pair(pair) => pair.scoreboard.is_some() || Extent::suits(self.scene().view.recording),
+        }
+    }
+
     /// Where the run departs from real stores.
     fn caveats(self) -> Vec<String> {
         match self {
@@ -172,11 +178,7 @@ impl Drawn<'_, '_> {
                 cuts.add_view(&still.scene, shown, still.layout());
                 shown.omitted(&still.scene, still.layout())
             }
-            Self::Pair(_)
-                if !matches!(sizing, Sizing::Given(_)) && Extent::suits(self.scene().view.recording) =>
-            {
-                Vec::new()
-            }
+            Self::Pair(_) if !matches!(sizing, Sizing::Given(_)) && self.can_grow() => Vec::new(),
             Self::Pair(pair) => {
                 let size =
                     if let Sizing::Given(size) | Sizing::Usual(size) = sizing { size } else { Pair::SIZE };

@@ -131,7 +131,7 @@ fn a_long_workload_is_drawn_and_compared_to_its_end() {
         step = [{ workload = { rate = 500, for = '80s', keys = 5 } }, { at = '79s', crash = 'A' }, { at = '79s', crash = 'B' }]";
     assert_draws(story, &[], "of 40,000 failed");
     let options = [("versus", "w=1"), ("caption", "W is free")];
-    assert_draws(story, &options, "Failed requests 500 2");
+    assert_draws(story, &options, "Failed requests 501 254");
     assert_eq!(request(&[("versus", "w=1"), ("size", "760")]).warnings(&mut open(story)).unwrap(), [""; 0]);
 }
 
@@ -214,6 +214,18 @@ fn a_figure_that_has_no_room_for_the_timeline_gets_a_warning() {
     }
     assert!(warned > 0);
     assert_eq!(request(&[("hide", "tally")]).warnings(&mut open(OUTAGE)).unwrap(), [""; 0]);
+}
+
+#[test]
+fn a_scoreboard_that_displaces_the_timelines_gets_a_warning() {
+    let warnings = |size| {
+        request(&[("size", size), ("versus", "r=1 w=3")]).warnings(&mut open(OUTAGE)).unwrap().concat()
+    };
+    assert_eq!(
+        warnings("760x200"),
+        "the figure leaves out the timelines of both sides; --size 760 shows everything"
+    );
+    assert_eq!([warnings("760"), warnings("360")], [""; 2]);
 }
 
 #[test]

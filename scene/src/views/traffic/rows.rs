@@ -204,7 +204,8 @@ impl<'p, 'a> Plots<'p, 'a> {
         let wordings = if self.series.window().is_some() {
             let hints = |many| view.count(last.hints, ["1 hint", many]);
             let merged = hints(merging("{n} hints, merged by key", "{n} hints held"));
-            vec![[latest.clone(), merged], [latest, hints("{n} hints")]]
+            let short = hints(merging("{n} merged hints", "{n} hints"));
+            vec![[latest.clone(), merged], [latest.clone(), short], [latest, hints("{n} hints")]]
         } else {
             let [stale, hints] = self.series.peaks();
             let line =
@@ -214,7 +215,13 @@ impl<'p, 'a> Plots<'p, 'a> {
             let peak = view.say_number("peak {n}", stale);
             let both = if stale == 0 { peak } else { label::joined([peak, latest.clone()], "; ") };
             let merged = line(merging("hints, merged by key", "hints held"));
-            vec![[both, merged.clone()], [latest.clone(), merged], [latest, line("hints")]]
+            let short = line(merging("merged hints", "hints"));
+            vec![
+                [both, merged.clone()],
+                [latest.clone(), merged],
+                [latest.clone(), short],
+                [latest, line("hints")],
+            ]
         };
         wordings.into_iter().map(|[stale, hints]| vec![(Sign::Pale, stale), (Sign::Dashed, hints)]).collect()
     }

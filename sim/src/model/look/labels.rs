@@ -106,7 +106,7 @@ const LABELS: &[&str] = &[
     // The rows of a workload's timeline.
     "Requests", "{n} a second", "Puts", "Gets", "99 % within {time}", "slowest {time}", "latency at the coordinator",
     "at the coordinator", "last {time}", "Stale copies", "{n} at {time}", "peak {n}", "hints held", "hints",
-    "{n} hints held", "hints, merged by key", "{n} hints, merged by key", "0 since {time}", "overall",
+    "{n} hints held", "hints, merged by key", "{n} hints, merged by key", "merged hints", "{n} merged hints", "0 since {time}", "overall",
     // The ring and the datacenters under a workload.
     "serves {share}", "served {share}", "% of requests served", "busiest: {node} serves {share}", "idlest: {node}, {share}",
     "load slows no node in this model", "{key}: {share}", "key", "some of {n} keys",
