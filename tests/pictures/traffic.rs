@@ -184,9 +184,9 @@ fn check_figure(run: &mut Recording, reported: &Reported, file: &str) {
             let split = split::Split::at(view.recording, view.position).keys.len();
             let harms = [
                 (lost, format!("{lost} write")),
+                (split, format!("split brain on {split} key")),
                 (reported.failed, format!("{} of {} failed", reported.failed, reported.among)),
                 (reported.stale, format!("{} of {} gets stale", reported.stale, reported.gets)),
-                (split, format!("split brain on {split} key")),
             ];
             let mut wanted: Vec<String> =
                 harms.into_iter().filter(|(count, _)| *count > 0).map(|(_, words)| words).collect();

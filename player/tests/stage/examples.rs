@@ -140,7 +140,11 @@ fn switching_the_hints_of_the_outage_off_leaves_its_copies_stale() {
     let file = fence.split_once('\n').expect("it has options").1;
     let without = file.replace("cluster = { ", "cluster = { hinted_handoff = false, ");
     let [with, without] = [file, &without].map(|file| rendered(file, ROOMS[0]));
-    assert!(with.contains("0 since") && !without.contains("0 since"), "{:?}", svg_texts(&without));
+    assert!(
+        with.contains("and end at 0;") && !without.contains("and end at 0;"),
+        "{:?}",
+        svg_texts(&without)
+    );
 }
 
 #[test]

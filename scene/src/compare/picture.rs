@@ -141,7 +141,7 @@ impl<'a> Pair<'a> {
             let (mut key, height) = self.key(room);
             transform(&mut key, 1.0, Point::new(0.0, room.height - height));
             canvas.draw_all(key);
-            if let Some(table) = self.table(view, room.width) {
+            if let Some(table) = self.table(view, room) {
                 let top = self.panels(view, room).last().map_or(0.0, |panel| panel.bottom()) + GAP / 2.0;
                 let below = Size::new(room.width, room.height - top - GAP / 2.0);
                 canvas.draw_all(table.centred(Point::new(0.0, top), below));
@@ -209,8 +209,8 @@ impl<'a> Pair<'a> {
         }
     }
 
-    /// The scoreboard, laid out for a picture of this width; `None` unless the view has the final counts of a workload.
-    pub(crate) fn table(&self, view: StageView, width: f64) -> Option<Table> {
+    /// The scoreboard, laid out for a picture of this size; `None` unless the view has the final counts of a workload.
+    fn table(&self, view: StageView, room: Size) -> Option<Table> {
         let scene = &self.scenes[0];
         let is_shown =
             view.draws_traffic() && !scene.presentation.bare && !scene.presentation.hidden.has(Detail::Tally);
@@ -219,13 +219,14 @@ impl<'a> Pair<'a> {
             self.scoreboard.filter(|_| is_shown)?,
             scene.view.words(),
             &titles,
-            width - 2.0 * (GAP + PADDING),
+            Size::new(room.width - 2.0 * (GAP + PADDING), room.height - GAP),
         ))
     }
 
     /// The height that the scoreboard takes in a picture of this width, with the space around it.
     pub(crate) fn height_of_table(&self, view: StageView, width: f64) -> f64 {
-        self.table(view, width).map_or(0.0, |table| libm::ceil(table.height() + GAP))
+        self.table(view, Size::new(width, f64::INFINITY))
+            .map_or(0.0, |table| libm::ceil(table.height() + GAP))
     }
 
     /// The panels of both sides, or none if the scoreboard leaves no room for them.

@@ -197,9 +197,10 @@ fn the_tail_is_called_the_slowest_if_any_workload_has_small_bars() {
 #[test]
 fn a_picture_that_is_too_low_for_a_ring_has_only_the_timeline() {
     let file = story(0, OUTAGE);
-    let low = drawn("", &file, "300x180");
+    let [low, higher] =
+        ["300x180", "300x260"].map(|size| drawn("", &file, size).replace("merged by key", ""));
     assert!(low.contains("B down") && !low.contains("key"), "{low}");
-    assert!(drawn("", &file, "300x260").contains("key"));
+    assert!(higher.contains("key"), "{higher}");
 }
 
 #[test]

@@ -374,3 +374,19 @@ fn the_worst_case_on_the_ring_can_be_asked_for_by_name() {
     assert!(words["lead"].as_str().unwrap().starts_with("What if:"), "{words}");
     assert_eq!(words["setting"], "");
 }
+
+#[test]
+fn a_player_simulates_a_long_workload_in_slices_and_a_script_at_once() {
+    let text = "ringside = 2\nstep = [{ workload = { rate = 500, for = '4s', keys = 20 } }]";
+    let open = || Cluster::open(text, None).unwrap();
+    let mut figure = open();
+    assert!((0..).take_while(|_| !figure.simulate_for_figure()).count() > 10);
+
+    let mut player = open();
+    player.begin_comparison("w=3").unwrap();
+    assert!((0..).take_while(|_| !player.compare_on().unwrap()).count() > 20);
+    let mut script = open();
+    script.compare("w=3").unwrap();
+    let scores = |cluster: &Cluster| cluster.pair(|pair| pair.describe(ringside_scene::StageView::RING));
+    assert!(scores(&script).is_some() && scores(&script) == scores(&player));
+}

@@ -7,7 +7,7 @@ mod table;
 mod words;
 
 pub(super) use chance::exceeds_chance;
-pub(crate) use table::Table;
+pub(super) use table::Table;
 
 use super::Extent;
 use crate::facts::load::counted_since;
@@ -100,6 +100,7 @@ impl Scoreboard {
         let is_lucky = |side: &usize| {
             !guarantees[*side].ends_with_fresh_reads
                 && guarantees[1 - side].ends_with_fresh_reads
+                && totals[*side].traffic.gets().counts().ok > 0
                 && totals[*side].count(TrafficHarm::StaleGets) == 0
                 && rows.iter().all(|row| row.measure != Measure::Property(Claim::FreshReads))
         };

@@ -12,7 +12,7 @@ const FONT: f64 = 13.0;
 const SMALL_FONT: f64 = 11.5;
 /// Below this width, the table has the small font throughout.
 const NARROW: f64 = 420.0;
-/// The distance between two lines of a cell, and the space that a row has besides its lines, as multiples of the font size.
+/// The distance between two lines of a cell, and the usual padding of a row, as multiples of the font size.
 const LEADING: f64 = 1.2;
 const ROW_PADDING: f64 = 0.25;
 /// The least space between two columns.
@@ -21,13 +21,17 @@ const GUTTER: f64 = 12.0;
 const USUAL_WIDTH: f64 = 480.0;
 /// The largest share of the width that the column of one side may take.
 const MOST_FOR_SIDE: f64 = 0.28;
+/// The least and the greatest width of such a column, if there is room.
+const SIDE_WIDTHS: [f64; 2] = [64.0, 180.0];
 /// The most lines of a column's heading.
 const HEADING_LINES: usize = 8;
 
 /// A scoreboard, laid out for a width.
-pub(crate) struct Table {
+pub(in crate::compare) struct Table {
     marks: Vec<Mark>,
     size: Size,
+    /// The space that a row has besides its lines, as a multiple of the font size.
+    padding: f64,
 }
 
 /// The columns of a table, from x = 0 on.
@@ -39,15 +43,28 @@ struct Columns {
 }
 
 impl Table {
-    /// `titles` are the headings of the two sides. The table is at most `room` wide.
+    /// `titles` are the headings of the two sides. In a room that is too low, the rows close up.
     pub(in crate::compare) fn new(
         board: &Scoreboard,
         words: &Words,
         titles: &[String; 2],
+        room: Size,
+    ) -> Self {
+        let with_padding = |padding| Self::with_padding(board, words, titles, room.width, padding);
+        Some(with_padding(ROW_PADDING))
+            .filter(|it| it.height() <= room.height)
+            .unwrap_or_else(|| with_padding(0.0))
+    }
+
+    fn with_padding(
+        board: &Scoreboard,
+        words: &Words,
+        titles: &[String; 2],
         room: f64,
+        padding: f64,
     ) -> Self {
         let columns = Columns::of(board, words, titles, room);
-        let mut table = Self { marks: Vec::new(), size: Size::new(columns.width, 0.0) };
+        let mut table = Self { marks: Vec::new(), size: Size::new(columns.width, 0.0), padding };
         if !board.rows.is_empty() {
             table.add_headings(titles, &columns);
             board.rows.iter().for_each(|row| table.add_row(row, words, &columns));
@@ -62,7 +79,7 @@ impl Table {
         table
     }
 
-    pub(crate) const fn height(&self) -> f64 {
+    pub(in crate::compare) const fn height(&self) -> f64 {
         self.size.height
     }
 
@@ -74,6 +91,10 @@ impl Table {
         self.marks
     }
 
+    fn height_of(&self, lines: usize, font: f64) -> f64 {
+        font * (self.padding + LEADING * lines as f64)
+    }
+
     fn add_headings(&mut self, titles: &[String; 2], columns: &Columns) {
         let lettering = right(columns.font).bold();
         let headings = titles.each_ref().map(|title| lines_of_heading(title, lettering, columns.side));
@@ -82,7 +103,7 @@ impl Table {
             let top = (lines - heading.len()) as f64 * columns.font * LEADING;
             self.add_lines(heading, Point::new(x, top), columns.side, (lettering, Ink::Text));
         }
-        self.size.height += columns.height_of(lines);
+        self.size.height += self.height_of(lines, columns.font);
         self.add_rule();
     }
 
@@ -95,7 +116,7 @@ impl Table {
             - GUTTER
             - right(columns.font).bold().width(&values[0]).min(columns.side);
         let label = lines_within(&row.label(words), left(columns.font), room, 2);
-        self.size.height += columns.height_of(label.len());
+        self.size.height += self.height_of(label.len(), columns.font);
         self.add_lines(label, Point::new(0.0, top), room, (left(columns.font), ink));
         for ((value, cell), x) in values.into_iter().zip(row.cells).zip(columns.right_edges()) {
             let style = match (row.is_within_chance, is_harm(row.measure, cell)) {
@@ -110,7 +131,7 @@ impl Table {
     /// Adds the lines of one cell, whose upper edge is at `top`.
     fn add_lines(&mut self, lines: Vec<String>, top: Point, width: f64, (lettering, ink): (Lettering, Ink)) {
         for (index, line) in (0..).zip(lines).filter(|(_, line)| !line.is_empty()) {
-            let y = lettering.size * (ROW_PADDING / 2.0 + LEADING * (f64::from(index) + 0.5));
+            let y = lettering.size * (self.padding / 2.0 + LEADING * (f64::from(index) + 0.5));
             self.marks
                 .push(Label::new(line, lettering, ink).down_to(9.0).within(width).at(top.moved(0.0, y)));
         }
@@ -118,7 +139,7 @@ impl Table {
 
     fn add_note(&mut self, note: &str, lettering: Lettering, ink: Ink) {
         let x = if lettering.anchor == Anchor::Start { 0.0 } else { self.size.width / 2.0 };
-        let height = lettering.size * (LEADING + ROW_PADDING);
+        let height = self.height_of(1, lettering.size);
         for line in wrapped(note, lettering, self.size.width).into_iter().filter(|line| !line.is_empty()) {
             self.marks.push(Mark::text(Point::new(x, self.size.height + height / 2.0), line, lettering, ink));
             self.size.height += height;
@@ -146,17 +167,17 @@ impl Columns {
         let labels = board.rows.iter().map(|row| left(font).width(&row.label(words))).fold(0.0, f64::max);
         let left_over = (room - labels) / 2.0 - GUTTER;
         let offered = left_over.max(room * MOST_FOR_SIDE - GUTTER);
-        let side =
-            widest(&mut titles.iter().cloned()).min(offered).max(values).max(longest_word).min(room / 3.0);
+        let side = widest(&mut titles.iter().cloned())
+            .clamp(SIDE_WIDTHS[0], SIDE_WIDTHS[1])
+            .min(offered)
+            .max(values)
+            .max(longest_word)
+            .min(room / 3.0);
         Self { font, side, width: (labels + 2.0 * (side + GUTTER)).max(USUAL_WIDTH).min(room) }
     }
 
     fn right_edges(&self) -> [f64; 2] {
         [self.width - self.side - GUTTER, self.width]
-    }
-
-    fn height_of(&self, lines: usize) -> f64 {
-        self.font * (ROW_PADDING + LEADING * lines as f64)
     }
 }
 

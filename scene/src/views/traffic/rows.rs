@@ -210,18 +210,16 @@ impl<'p, 'a> Plots<'p, 'a> {
             let [stale, hints] = self.series.peaks();
             let line =
                 |label| if shape == Shape::Plot && hints > 0 { view.word(label) } else { String::new() };
-            let latest =
-                self.series.recovery().map_or(latest, |since| view.say("0 since {time}", &[&time(since)]));
             let peak = view.say_number("peak {n}", stale);
-            let both = if stale == 0 { peak } else { label::joined([peak, latest.clone()], "; ") };
-            let merged = line(merging("hints, merged by key", "hints held"));
-            let short = line(merging("merged hints", "hints"));
-            vec![
-                [both, merged.clone()],
-                [latest.clone(), merged],
-                [latest.clone(), short],
-                [latest, line("hints")],
-            ]
+            let (end, single) = match self.series.recovery() {
+                Some(since) => (view.say("0 since {time}", &[&time(since)]), peak.clone()),
+                None => (latest.clone(), latest),
+            };
+            let both = if stale == 0 { peak } else { label::joined([peak, end], "; ") };
+            let merged = [merging("hints, merged by key", "hints held"), merging("merged hints", "hints")];
+            let with_merging =
+                [both, single.clone()].map(|copies| merged.map(|hints| [copies.clone(), line(hints)]));
+            with_merging.into_iter().flatten().chain([[single, line("hints")]]).collect()
         };
         wordings.into_iter().map(|[stale, hints]| vec![(Sign::Pale, stale), (Sign::Dashed, hints)]).collect()
     }
