@@ -110,13 +110,10 @@ impl Recording {
             pending.extend(self.begun_by(event));
         }
         twin.run_as_far_as(self, *story.end(), &mut pending).await?;
-        if self.load_period(*story.end()).is_some_and(|period| !period.covers(*story.end())) {
-            twin.run_while(|run| run.is_under_load(run.len())).await?;
-        } else if self.has_reached_its_end() && *story.end() == self.len() && self.is_under_load(self.len()) {
-            // The file's `until` has ended the original during a workload, so it ends this run too.
-            let end = twin.time(self.ended());
-            twin.run_while(|run| run.head.next_at().is_some_and(|next| next <= end)).await?;
-            twin.run.finished = true;
+        let is_end_of_run = self.has_reached_its_end() && *story.end() == self.len();
+        if self.load_period(*story.end()).is_some_and(|period| is_end_of_run || !period.covers(*story.end()))
+        {
+            twin.finish_workloads(self).await?;
         }
         Ok(twin)
     }
@@ -318,6 +315,18 @@ impl Twin {
         self.await_ended(pending, position).await?;
         let end = self.time(original.trace.time_of(position));
         self.run_while(|run| run.head.next_at().is_some_and(|next| next <= end)).await
+    }
+
+    /// Runs until no request of a workload is pending. If the file's `until` has ended the original, it ends this run too.
+    async fn finish_workloads(&mut self, original: &Recording) -> Result<(), TwinError> {
+        let has_until =
+            original.scenario().until.is_some() && original.acts.is_empty() && original.has_reached_its_end();
+        let end = has_until.then(|| self.time(original.ended()));
+        let is_due =
+            |run: &Recording| end.is_none_or(|end| run.head.next_at().is_some_and(|next| next <= end));
+        self.run_while(|run| run.is_under_load(run.len()) && is_due(run)).await?;
+        self.run.finished |= self.run.is_under_load(self.run.len());
+        Ok(())
     }
 
     /// Runs as long as `condition` holds and events remain.

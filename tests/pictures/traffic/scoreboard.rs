@@ -338,6 +338,22 @@ fn other_versions_replace_staleness_and_other_tokens_get_a_note() {
 }
 
 #[test]
+fn the_end_of_the_file_ends_either_side() {
+    let file = "ringside = 2\nuntil = '4s'\ncluster = { nodes = 3, quorum = 'strict', w = 3, timeout = '1s' }
+        step = [{ workload = { rate = 10, for = '2s', reads = '0%' } }, { at = '1s', pause = 'C' }]";
+    let told = scores(file, "timeout=1m");
+    assert!(
+        told.contains("Failed requests: 10 against 0. Requests without an answer: 0 against 10."),
+        "{told}"
+    );
+    let told = scores(&file.replace("timeout = '1s'", "timeout = '1m'"), "timeout=1s");
+    assert!(
+        told.contains("Failed requests: 0 against 10. Requests without an answer: 10 against 0."),
+        "{told}"
+    );
+}
+
+#[test]
 fn medians_of_zero_do_not_hide_the_tails() {
     let file = "ringside = 2\ncluster = { nodes = 3, r = 1, w = 1 }\nstep = [{ workload = { rate = 100, for = '2s', keys = 20 } }]";
     let told = scores(file, "n=2");
