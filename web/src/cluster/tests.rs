@@ -387,6 +387,6 @@ fn a_player_simulates_a_long_workload_in_slices_and_a_script_at_once() {
     assert!((0..).take_while(|_| !player.compare_on().unwrap()).count() > 20);
     let mut script = open();
     script.compare("w=3").unwrap();
-    let scores = |cluster: &Cluster| cluster.pair(|pair| pair.describe(ringside_scene::StageView::RING));
+    let scores = |cluster: &Cluster| cluster.pair(|pair| pair.describe(StageView::RING));
     assert!(scores(&script).is_some() && scores(&script) == scores(&player));
 }
