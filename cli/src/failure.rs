@@ -10,6 +10,8 @@ use std::process::ExitCode;
 pub(crate) enum Failure {
     /// Bad input or usage: exit status 2.
     Usage(String),
+    /// A valid scenario has reached its memory limit: exit status 1.
+    Incomplete(String),
     /// Standard output cannot be written to.
     Output(io::Error),
 }
@@ -31,14 +33,14 @@ impl Failure {
             return ExitCode::SUCCESS;
         }
         anstream::eprintln!("{BAD}error:{BAD:#} {self}");
-        ExitCode::from(2)
+        ExitCode::from(if matches!(self, Self::Incomplete(_)) { 1 } else { 2 })
     }
 }
 
 impl fmt::Display for Failure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Usage(message) => f.write_str(message),
+            Self::Usage(message) | Self::Incomplete(message) => f.write_str(message),
             Self::Output(error) => write!(f, "cannot write the result: {error}"),
         }
     }

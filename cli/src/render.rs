@@ -131,7 +131,9 @@ pub(crate) fn run(options: Options) -> Result<ExitCode, Failure> {
     }
     let svg = || {
         let mut recording = Recording::open(scenario.clone(), Vec::new());
-        let svg = request.svg(&mut recording).map_err(Failure::usage)?;
+        let drawn = request.svg(&mut recording);
+        let svg =
+            drawn.map_err(if recording.is_cut_short() { Failure::Incomplete } else { Failure::Usage })?;
         for warning in request.warnings(&mut recording).map_err(Failure::usage)? {
             eprintln!("warning: {}", escaped(&warning));
         }

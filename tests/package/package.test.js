@@ -172,6 +172,13 @@ test("check fails when a run is incomplete, with or without expectations", () =>
   assert.equal(status, 1);
 });
 
+test("check takes a workload that is too long to compare for an incomplete run, and not for a wrong option", () => {
+  const long = '#:player versus="w=3"\nringside = 2\nstep = [{ workload = { rate = 1000, for = "900s", keys = 50 } }]\n';
+  const { status, stderr } = run("check", write("long.md", fence(long)));
+  assert.match(stderr, /^error: long.md:1:1: the run is incomplete/);
+  assert.equal(status, 1);
+});
+
 test("render applies its options", () => {
   const file = write("put.toml", SCENARIO);
   assert.match(run("render", file, "--at", "2ms").stdout, /^<svg [^>]*data-at="2"/);

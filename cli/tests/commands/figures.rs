@@ -46,6 +46,17 @@ fn every_frame_of_an_animation_has_a_name() {
     assert!(Animation::new(&request, recording.file()).unwrap().all(|frame| has_name(&frame.svg)));
 }
 
+#[test]
+#[ignore = "slow: cargo xtask test --only native"]
+fn a_workload_beyond_the_memory_limit_is_an_incomplete_run_and_has_no_figure() {
+    let story = "ringside = 2\nstep = [{ workload = { rate = 1000, for = '900s', keys = 50 } }]";
+    for args in [&["render", "-"][..], &["render", "-", "--versus", "w=3"]] {
+        let output = piped(args, story.as_bytes());
+        assert_eq!((output.status.code(), output.stdout.len()), (Some(1), 0), "{output:?}");
+        assert!(String::from_utf8_lossy(&output.stderr).contains("the run is too long"), "{output:?}");
+    }
+}
+
 /// Only the given run has the small limit, so a warning that came from a second run would not mention it.
 #[test]
 fn a_moment_past_the_memory_limit_gets_a_warning_from_the_run_that_is_drawn() {

@@ -84,12 +84,24 @@ const errorAt = ({ line, column }, message) => new Error(`${line}:${column}: ${m
 async function play(source, attribute, look) {
   const cluster = applying("seed", () => Cluster.open(source, attribute("seed")));
   try {
-    await begin(cluster, attribute, viewFor(attribute), () => {});
-    while (!cluster.lookAhead());
-    const incomplete = cluster.incomplete();
-    if (incomplete) throw new FailedRun(incomplete);
+    await begin(cluster, attribute, viewFor(attribute), () => {}).catch((error) => {
+      // A run that is too long has no comparison, but that is no mistake in `versus`.
+      if (error instanceof AttributeError && error.attribute === "versus") finish(cluster);
+      throw error;
+    });
+    finish(cluster);
     return look(cluster, attribute);
   } finally {
     cluster.free();
   }
+}
+
+/**
+ * Simulates a run to its end, and throws if it is incomplete.
+ * @param {import("../embed/types.js").Cluster} cluster
+ */
+function finish(cluster) {
+  while (!cluster.lookAhead());
+  const incomplete = cluster.incomplete();
+  if (incomplete) throw new FailedRun(incomplete);
 }
