@@ -10,7 +10,7 @@ use crate::text::escaped;
 use crate::{input, options, output, print};
 use ringside_scene::StageView;
 use ringside_scene::figure::Request;
-use ringside_sim::Recording;
+use ringside_sim::{Recording, ScenarioFile};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
@@ -129,16 +129,7 @@ pub(crate) fn run(options: Options) -> Result<ExitCode, Failure> {
     if words {
         return print(&request.words(&scenario).map_err(Failure::usage)?);
     }
-    let svg = || {
-        let mut recording = Recording::open(scenario.clone(), Vec::new());
-        let drawn = request.svg(&mut recording);
-        let svg =
-            drawn.map_err(if recording.is_cut_short() { Failure::Incomplete } else { Failure::Usage })?;
-        for warning in request.warnings(&mut recording).map_err(Failure::usage)? {
-            eprintln!("warning: {}", escaped(&warning));
-        }
-        Ok::<_, Failure>(svg)
-    };
+    let svg = || draw(&request, &scenario);
     let Some(out) = out else { return print(&svg()?) };
     let density = if request.width().is_some() { png::Density::Single } else { png::Density::Double };
     let written = match format {
@@ -150,6 +141,17 @@ pub(crate) fn run(options: Options) -> Result<ExitCode, Failure> {
         Failure::usage(format!("{}: this cannot be written: {error}", out.to_string_lossy()))
     })?;
     Ok(ExitCode::SUCCESS)
+}
+
+/// The figure as an SVG file. Its warnings go to standard error.
+fn draw(request: &Request, scenario: &ScenarioFile) -> Result<String, Failure> {
+    let mut recording = Recording::open(scenario.clone(), Vec::new());
+    let drawn = request.svg(&mut recording);
+    let svg = drawn.map_err(if recording.is_cut_short() { Failure::Incomplete } else { Failure::Usage })?;
+    for warning in request.warnings(&mut recording).map_err(Failure::usage)? {
+        eprintln!("warning: {}", escaped(&warning));
+    }
+    Ok(svg)
 }
 
 #[derive(Clone, Copy, PartialEq)]
