@@ -204,6 +204,7 @@ fn an_action_or_undo_cancels_a_pending_comparison() {
         let mut session = late_outage();
         session.handle(Action::Compare(None)).unwrap();
         session.look_ahead(400);
+        assert!(session.is_comparing());
         session.handle(intent).unwrap();
         assert!(!session.is_comparing() && !session.status().starts_with("Busy"), "{:?}", session.status());
     }

@@ -94,16 +94,17 @@ impl Comparison {
             .except_during(&Performed::missed_writes(left), &Experiment::settings_of_missed_write());
         let mut twin = right_side(left, &extent, &versus).await?;
         let mut stops = stops(left, &twin, &extent);
+        let most = extent::most_events(left);
+        // A scoreboard checks the properties at the end of each run.
+        if extent.load(left).is_some() && left.scenario().until.is_none() {
+            twin.finish_story(most);
+        }
         if let Some(last) = stops.last_mut().filter(|_| extent.awaits_harm) {
             await_losses(left, &mut twin, last);
         }
         // Run the right side to its end, since some violations show only once the cluster is quiet.
-        let most = extent::most_events(left);
         if extent.is_counterexample && !twin.finish(most) {
             return Err(extent::too_long(most));
-        }
-        if extent.load(left).is_some() && left.scenario().until.is_none() {
-            twin.finish_story(most);
         }
         let story = Story::of(twin.run());
         if let Some((last, violation)) = stops.last_mut().zip(story.violation()) {

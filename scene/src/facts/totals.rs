@@ -122,7 +122,7 @@ impl Totals {
         }
     }
 
-    /// Each harm that has occurred. Requests that were sent just before the run ended are none, unless others are overdue.
+    /// Each harm that has occurred. Pending requests count only if some are overdue, since the others may just have been sent.
     pub(crate) fn harms(&self) -> Vec<TrafficHarm> {
         let has_occurred = |harm: &TrafficHarm| {
             self.count(*harm) > 0 && (*harm != TrafficHarm::Unanswered || self.overdue > 0)

@@ -7,11 +7,12 @@ mod exceptions;
 mod retell;
 #[cfg(test)]
 mod tests;
+mod waits;
 
 pub(crate) use retell::Recasting;
 pub use retell::Telling;
 
-use super::{Effect, Placed, Recording, picks};
+use super::{Placed, Recording, picks};
 use crate::format::Versus;
 use crate::history::snapshot::Snapshot;
 use crate::history::trace::{Event, MessageRecord, Op, What};
@@ -20,17 +21,14 @@ use crate::model::references::MessageId;
 use crate::model::scenario::{Scenario, ScenarioFile, When};
 use crate::model::setup::Setup;
 use crate::support::slices::{EVENTS_PER_SLICE, at_once, end_of_slice};
-use crate::world::World;
-use ringside_core::{Change, Kind, Note, Time};
+use ringside_core::{Change, Note, Time};
 use std::fmt;
-use std::ops::{Range, RangeInclusive};
+use std::ops::RangeInclusive;
 
 /// How many of the latest messages are searched for the one that an action is about.
 const RECENT: usize = 512;
 /// The maximum number of events to wait for new replicas to fetch their data after N is raised.
 const COPYING: u64 = 4_000;
-/// The most events that an action waits for an effect. On a link that loses every message, a handoff never ends.
-const PATIENCE: u64 = 4_000;
 
 /// A run that repeats the steps of another one. See [`Recording::twin`].
 #[derive(Clone, Debug)]
@@ -120,7 +118,7 @@ impl Recording {
 
     /// Runs `file`, which must have the same steps as this run, and repeats those manual actions up to `position` that `keeps`
     /// accepts, given their positions. They are repeated as in [`Recording::twin`], and each also waits for the steps and
-    /// [effects](Effect) that preceded it in this run. The new run is simulated up to the last repeated action.
+    /// [effects](super::Effect) that preceded it in this run. The new run is simulated up to the last repeated action.
     ///
     /// # Errors
     /// The rerun takes too much memory, or a request does not end.
@@ -177,20 +175,6 @@ impl Recording {
     fn begun_by(&self, event: &Event) -> Option<&Op> {
         let What::Act { request, .. } = event.what else { return None };
         self.trace.op(request?)
-    }
-
-    /// The time by which all anti-entropy messages sent within `positions` have arrived or been lost. `None` if none was sent, or
-    /// one is still in flight at the end of that range.
-    fn exchanges_end(&self, positions: Range<u64>) -> Option<Time> {
-        let messages = self.trace.messages();
-        let first = messages.partition_point(|message| message.sent_at < positions.start);
-        let sent = (first..messages.len()).map(|index| &messages[index]);
-        let sent = sent.take_while(|message| message.sent_at < positions.end);
-        let mut end = None;
-        for message in sent.filter(|message| message.envelope.message.kind() == Kind::Merkle) {
-            end = end.max(Some(message.fate.filter(|fate| fate.position < positions.end)?.at));
-        }
-        end
     }
 
     /// The number of events just before `position` that happened exactly at the time `at`, counting back no further than the last
@@ -407,65 +391,6 @@ impl Twin {
         let at = self.time(original.trace.time_of(position));
         self.run_while(|run| run.head.next_at().is_some_and(|next| next < at)).await?;
         Ok([original.snapshot(position - 1), self.run.snapshot(self.run.len())])
-    }
-
-    /// Waits for each effect that was over in the original's world `then`. An effect can take longer here: on another ring, a put
-    /// may have a hint to store.
-    async fn await_effects(&mut self, then: &World) -> Result<(), TwinError> {
-        for effect in [Effect::Requests, Effect::Handoffs].into_iter().filter(|effect| effect.is_over(then)) {
-            let limit = self.run.len() + PATIENCE;
-            self.run_while(|run| !effect.is_over(&run.head) && run.len() < limit).await?;
-        }
-        Ok(())
-    }
-
-    /// If the previous action was a repair whose exchanges had ended before the action at `position` of the original, waits for
-    /// them to end in this run too. Exchanges take longer where they find a difference.
-    async fn await_repair(&mut self, original: &Recording, position: u64) -> Result<(), TwinError> {
-        let Some(&(repair, own)) = self.actions.last() else { return Ok(()) };
-        let is_repair =
-            |(at, event): (u64, &Event)| at == repair && matches!(event.act(), Some(Act::Repair(_)));
-        if !original.trace.acts().any(is_repair) {
-            return Ok(());
-        }
-        let Some(ended) = original.exchanges_end(repair..position) else { return Ok(()) };
-        let limit = self.run.len() + PATIENCE;
-        self.run_while(|run| run.exchanges_end(own..run.len() + 1).is_none() && run.len() < limit).await?;
-        if let Some(here) =
-            self.run.exchanges_end(own..self.run.len() + 1).filter(|here| *here > self.time_by_anchor(ended))
-        {
-            self.anchor = (ended, here);
-        }
-        Ok(())
-    }
-
-    /// Waits for a step of this run's scenario, which the original performed at the time `at`. Returns whether the step has run.
-    async fn await_step(&mut self, step: u32, at: Time) -> Result<bool, TwinError> {
-        let is_it =
-            |event: &Event| matches!(event.what, What::Act { step: Some(other), .. } if other == step);
-        let performed =
-            |run: &Recording| run.trace.acts().find(|(_, event)| is_it(event)).map(|(_, event)| event.at);
-        if performed(&self.run).is_none() {
-            self.run_while(|run| !run.trace.events().last().is_some_and(is_it)).await?;
-        }
-        let Some(here) = performed(&self.run) else { return Ok(false) };
-        self.anchor = (at, here);
-        Ok(true)
-    }
-
-    /// Waits for the pending requests that had ended at this position of the original.
-    async fn await_ended(&mut self, pending: &mut Vec<&Op>, position: u64) -> Result<(), TwinError> {
-        let mut last: Option<(Time, Time)> = None;
-        for op in pending.extract_if(.., |op| op.end_by(position).is_some()) {
-            let unanswered = || TwinError::Unanswered(op.id.clone());
-            let request = self.run.trace.op_named(&op.id).ok_or_else(unanswered)?.request;
-            let end = |run: &Recording| Some(run.trace.op(request)?.end.as_ref()?.at);
-            self.run_while(|run| end(run).is_none()).await?;
-            let ends = op.end.as_ref().map(|end| end.at).zip(end(&self.run)).ok_or_else(unanswered)?;
-            last = Some(last.map_or(ends, |last| (last.0.max(ends.0), last.1.max(ends.1))));
-        }
-        self.anchor = last.filter(|_| !self.keeps_time()).unwrap_or(self.anchor);
-        Ok(())
     }
 
     /// Performs an action at a time, after up to `simultaneous` other events of that time.

@@ -7,7 +7,7 @@ use ringside_sim::guarantee::Settings;
 use ringside_sim::traffic::Requests;
 use ringside_sim::{Act, Claim, Recording};
 
-/// What all settings guarantee that one side's workloads run under.
+/// What one side's settings guarantee throughout its workloads.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Guarantees {
     has_fresh_reads: bool,
