@@ -13,6 +13,7 @@ mod stored;
 mod tidy;
 
 mod oracle {
+    mod capacity;
     mod claims;
     mod gossip;
     mod imports;

@@ -28,7 +28,8 @@ A level counts replicas in one datacenter, and 'any' counts one replica. The rep
 acknowledged right before. It excludes --r, --w and --at, and runs at most 1000000 trials.
 
 A read is fresh if it returns a write that was acknowledged before it began. Reads go to all replicas; nothing fails,
-nothing is repaired. With K trials a probability p is off by less than 2 √(p (1 - p) / K), 19 times of 20.";
+nothing is repaired, and nodes have no limit of capacity, so nothing waits in a queue. With K trials a probability p is
+off by less than 2 √(p (1 - p) / K), 19 times of 20.";
 
 const USAGE: &str = "\
 ringside predict --n 3 --r 1 --w 1 --latency lnkd-disk [OPTIONS]
@@ -287,7 +288,7 @@ fn tables(options: &Options, prediction: &Prediction) -> String {
     let assumed: String =
         levels::assumptions(n, options.levels).into_iter().map(|line| line + "\n").collect();
     format!(
-        "N = {n}, R = {r}, W = {w}, latency {}, {}\ntrials: {}, seed {}; a read asks all replicas\n{assumed}\n\
+        "N = {n}, R = {r}, W = {w}, latency {}, {}\ntrials: {}, seed {}; a read asks all replicas, and none is overloaded\n{assumed}\n\
          Reads that begin t after a write was acknowledged\n{fresh}\n\
          {}.{}\n\n\
          Time until the client has its answer\n{latencies}",

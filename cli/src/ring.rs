@@ -15,8 +15,8 @@ use std::process::ExitCode;
 
 const NOTES: &str = "\
 With FILE, shows what each node owns and, per consistency level, the share of keys still available after losing the
-worst node, rack or datacenter, on top of the nodes that are down at the first request. Only --key and --json
-combine with FILE.
+worst node, rack or datacenter, on top of the nodes that are down at the first request. If FILE has a capacity,
+it also shows the rate of puts at which the busiest node saturates. Only --key and --json combine with FILE.
 
 Without FILE, shares are those of the primary ranges. max_over_mean, min_over_mean and moved_on_join are means over
 the token sets; cv, the coefficient of variation, is a root mean square. Partitions are always assigned in the

@@ -12,8 +12,8 @@ use ringside_sim::check::words;
 use ringside_sim::vocabulary::{SETTINGS, level_name};
 use ringside_sim::wire::encoded_bytes;
 use ringside_sim::{
-    Act, Carried, ConfigChange, Event, Matcher, MessageId, Operation, Ratio, Recording, Setup, Trace, What,
-    Workload,
+    Act, Carried, ConfigChange, Event, Loss, Matcher, MessageId, Operation, Ratio, Recording, Setup, Trace,
+    What, Workload,
 };
 use serde_json::{Map, Value as Json, json};
 use std::io;
@@ -66,45 +66,18 @@ impl Writer<'_> {
             What::Expired(node, request) => {
                 json!({ "event": "expired", "node": self.node(*node), "op": self.op(*request) })
             }
+            What::Queued(id) => json!({ "event": "queued", "message": self.message(*id) }),
+            What::RequestQueued(node, request) => {
+                json!({ "event": "queued", "node": self.node(*node), "op": self.op(*request) })
+            }
+            What::Lost(id, Loss::Shed) => json!({ "event": "shed", "message": self.message(*id) }),
+            What::RequestShed(node, request) => {
+                json!({ "event": "shed", "node": self.node(*node), "op": self.op(*request) })
+            }
             What::Lost(id, why) => {
                 json!({ "event": "lost", "message": self.message(*id), "why": why.name() })
             }
-            What::Woke(node, Wake::TimeLimit(request)) => {
-                json!({ "event": "woke", "node": self.node(*node), "why": "time-limit", "op": self.op(*request) })
-            }
-            What::Woke(node, Wake::Gossip) => {
-                json!({ "event": "woke", "node": self.node(*node), "why": "gossip" })
-            }
-            What::Woke(node, Wake::HalfTime(request)) => {
-                json!({ "event": "woke", "node": self.node(*node), "why": "half-time", "op": self.op(*request) })
-            }
-            What::Woke(node, Wake::SlowRead(request)) => {
-                json!({ "event": "woke", "node": self.node(*node), "why": "slow-read", "op": self.op(*request) })
-            }
-            What::Woke(node, Wake::Handoff(owner)) => {
-                json!({ "event": "woke", "node": self.node(*node), "why": "handoff", "owner": self.node(*owner) })
-            }
-            What::Woke(node, Wake::HintExpiry) => {
-                json!({ "event": "woke", "node": self.node(*node), "why": "hint-expiry" })
-            }
-            What::Woke(node, Wake::Transfer) => {
-                json!({ "event": "woke", "node": self.node(*node), "why": "transfer" })
-            }
-            What::Woke(node, Wake::Silence) => {
-                json!({ "event": "woke", "node": self.node(*node), "why": "silence" })
-            }
-            What::Woke(node, Wake::Unanswered(by)) => {
-                json!({ "event": "woke", "node": self.node(*node), "why": "unanswered", "by": self.node(*by) })
-            }
-            What::Woke(node, Wake::Collection) => {
-                json!({ "event": "woke", "node": self.node(*node), "why": "collection" })
-            }
-            What::Woke(node, Wake::AntiEntropy) => {
-                json!({ "event": "woke", "node": self.node(*node), "why": "anti-entropy" })
-            }
-            What::Woke(node, Wake::SecondPass) => {
-                json!({ "event": "woke", "node": self.node(*node), "why": "second-pass" })
-            }
+            What::Woke(node, wake) => self.woke(*node, *wake),
             What::GaveUp(request) => json!({ "event": "gave-up", "op": self.op(*request) }),
         };
         if let Json::Object(what) = what {
@@ -117,6 +90,26 @@ impl Writer<'_> {
         line.insert("sent".to_owned(), Json::from(sent));
         line.insert("answered".to_owned(), Json::from(answered));
         Json::Object(line)
+    }
+
+    fn woke(&self, node: NodeId, wake: Wake) -> Json {
+        let mut fields = match wake {
+            Wake::TimeLimit(request) => json!({ "why": "time-limit", "op": self.op(request) }),
+            Wake::HalfTime(request) => json!({ "why": "half-time", "op": self.op(request) }),
+            Wake::SlowRead(request) => json!({ "why": "slow-read", "op": self.op(request) }),
+            Wake::Handoff(owner) => json!({ "why": "handoff", "owner": self.node(owner) }),
+            Wake::Unanswered(by) => json!({ "why": "unanswered", "by": self.node(by) }),
+            Wake::Gossip => json!({ "why": "gossip" }),
+            Wake::HintExpiry => json!({ "why": "hint-expiry" }),
+            Wake::Transfer => json!({ "why": "transfer" }),
+            Wake::Silence => json!({ "why": "silence" }),
+            Wake::Collection => json!({ "why": "collection" }),
+            Wake::AntiEntropy => json!({ "why": "anti-entropy" }),
+            Wake::SecondPass => json!({ "why": "second-pass" }),
+        };
+        fields["event"] = json!("woke");
+        fields["node"] = json!(self.node(node));
+        fields
     }
 
     fn node(&self, node: NodeId) -> &str {
@@ -276,11 +269,28 @@ fn set(change: &ConfigChange) -> Json {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use ringside_core::Config;
+
+    #[test]
+    fn work_that_waits_or_is_shed_has_events_of_its_own() {
+        let file =
+            "ringside = 2\ncluster.capacity = 20\nstep = [{ workload = { rate = 200, for = '200ms' } }]";
+        let mut run = Recording::new(ringside_sim::Scenario::parse(file).unwrap());
+        run.run_to_end();
+        let lines: Vec<Json> = lines(&run).lines().map(|line| serde_json::from_str(line).unwrap()).collect();
+        for (kind, field) in
+            [("queued", "message"), ("queued", "node"), ("shed", "message"), ("shed", "node")]
+        {
+            assert!(
+                lines.iter().any(|line| line["event"] == kind && !line[field].is_null()),
+                "{kind} {field}"
+            );
+        }
+        assert!(lines.iter().all(|line| line["event"] != "waits" && line["event"] != "lost"));
+    }
 
     #[test]
     fn a_change_of_any_setting_is_reported() {
-        let all = ConfigChange::to(&Config::default());
+        let all = Setup::default().live_settings();
         // Scripts rely on these names. A new setting only adds one.
         let promised = json!({
             "kind": "set", "n": 3, "r": 2, "w": 2, "quorum": "sloppy", "read_repair": "async",

@@ -3,13 +3,13 @@
 use ringside_core::Config;
 use ringside_core::order::inserted;
 use ringside_core::ring::Placement;
-use ringside_sim::{Centre, ScenarioFile, Setup};
+use ringside_sim::{Capacity, Centre, ScenarioFile, Setup};
 use serde_json::{Map, Value as Json, json};
 
-/// Every key of a file's `[cluster]`, with the settings of `config`, which may have changed since the run began.
+/// Every key of a file's `[cluster]`, with this `config` and `capacity`, which may have changed since the run began.
 #[must_use]
-pub fn settings(file: &ScenarioFile, config: &Config) -> Map<String, Json> {
-    let file = ScenarioFile::from(Setup { config: config.clone(), ..file.setup().clone() });
+pub fn settings(file: &ScenarioFile, config: &Config, capacity: Capacity) -> Map<String, Json> {
+    let file = ScenarioFile::from(Setup { config: config.clone(), capacity, ..file.setup().clone() });
     let (setup, options) = (file.setup(), file.ring_options());
     let zones = || setup.zones.iter().map(|(node, zone)| (setup.name(*node).to_owned(), json!(zone)));
     let nodes = |datacenter: &Centre| {
@@ -51,7 +51,9 @@ mod tests {
         let file = "ringside = 1\n[cluster]\nnodes = [\"a\", \"b\"]\nn = 2\nr = 1\nw = 1\nzones = { b = \"eu\" }\n\
                     partitioning = { partitions = 8 }";
         let setup = Scenario::parse(file).unwrap().setup;
-        let object = settings(&setup.clone().into(), &Config { r: 2, ..setup.config.clone() });
+        let object =
+            settings(&setup.clone().into(), &Config { r: 2, ..setup.config.clone() }, Capacity::of(200));
+        assert_eq!(object["capacity"], 200);
         assert_eq!(
             (&object["nodes"], &object["n"], &object["r"]),
             (&json!(["a", "b"]), &json!(2), &json!(2))

@@ -60,6 +60,9 @@ pub fn remarks(view: &View<'_>, node: &NodeSnapshot) -> Vec<String> {
         };
         remarks.push(format!("It is paused, and {inputs} for it."));
     }
+    if !node.queue.is_empty() {
+        remarks.push(format!("Its queue holds {} of work.", text::counted(node.queue.len(), "unit")));
+    }
     if node.slow > 1 {
         remarks.push(format!("Its messages take {} times as long.", node.slow));
     }

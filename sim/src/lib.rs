@@ -62,6 +62,7 @@ pub use history::trace::Stamp;
 pub use history::trace::{Event, Failure, Fate, Loss, MessageRecord, Op, OpEnd, Slice, Trace, What};
 pub use history::{causality, faults, hints, snapshot, trace, wire};
 pub use model::act::{Act, Carried, Deed, LinkChange, Matcher, NetworkChange, Operation, OperationKind};
+pub use model::capacity::Capacity;
 pub use model::claim::{Claim, Verdict};
 pub use model::references::{Hinted, MessageId, OpOutcome};
 pub use model::scenario::{Expectation, Expected, Scenario, ScenarioFile, Step, When};

@@ -31,6 +31,7 @@ mod seeds;
 mod snapshots;
 mod stamps;
 mod untimed;
+mod work;
 
 pub(crate) use detail::Detail;
 pub use quiet::Standstill;
@@ -40,6 +41,7 @@ use crate::history::causality::Causality;
 use crate::history::links::Links;
 use crate::history::trace::{Loss, Trace, What};
 use crate::model::act::Act;
+use crate::model::capacity::Capacity;
 use crate::model::references::MessageId;
 use crate::model::scenario::{Scenario, ScenarioFile, When};
 use crate::model::setup::Network;
@@ -47,7 +49,7 @@ use crate::support::rng::{Purpose, Rng};
 use client::Clients;
 use data::Filler;
 use draft::Draft;
-use host::Host;
+use host::{Host, Waiting};
 use load::Load;
 use lost_writes::LostWrites;
 use outages::Outages;
@@ -81,6 +83,7 @@ pub struct World {
     now: Time,
     position: u64,
     config: Config,
+    capacity: Capacity,
     /// The machines, by node index. Each is shared with checkpoints and snapshots until it changes.
     hosts: Vec<Arc<Host>>,
     /// The network settings in force.
@@ -173,6 +176,7 @@ impl World {
             now: Time::ZERO,
             position: 0,
             config,
+            capacity: setup.capacity,
             hosts,
             network: setup.network.clone(),
             round_trips: round_trips::expected(setup, &setup.network),
@@ -249,7 +253,8 @@ impl World {
         let coordinating =
             |host: &Arc<Host>| host.node.as_ref().map_or(0, |node| node.coordinator().pending().count());
         let under_way = self.queue.len() + self.held.len() + self.wakes.len() + self.clients.waiting();
-        let under_way = under_way + self.hosts.iter().map(|host| host.inbox.len()).sum::<usize>();
+        let under_way =
+            under_way + self.hosts.iter().map(|host| host.inbox.len() + host.work.len()).sum::<usize>();
         let size = under_way + self.hosts.len() + self.hosts.iter().map(coordinating).sum::<usize>();
         u64::try_from(size).unwrap_or(u64::MAX)
     }
@@ -283,12 +288,14 @@ impl World {
         self.clients.waiting() > 0 || self.queue.has_others() || !self.untimed.is_empty()
     }
 
-    /// The messages in flight.
+    /// The messages in flight, and those in the queues of running nodes.
     pub(crate) fn in_flight(&self) -> impl Iterator<Item = &Message> + '_ {
-        self.queue.iter().filter_map(|due| match due {
+        let travelling = self.queue.iter().filter_map(|due| match due {
             Due::Arrival(_, packet, _) => Some(&packet.envelope.message),
-            Due::Waited(..) | Due::Step(_) | Due::Load(_) | Due::SecondPass(_) => None,
-        })
+            Due::Waited(..) | Due::Turn(_) | Due::Step(_) | Due::Load(_) | Due::SecondPass(_) => None,
+        });
+        let busy = self.queue.iter().filter_map(|due| if let Due::Turn(id) = due { Some(id) } else { None });
+        travelling.chain(busy.flat_map(|id| self.hosts[id.index()].work.iter()).filter_map(Waiting::message))
     }
 
     /// The settings in force.
@@ -372,6 +379,7 @@ impl World {
                 Due::Arrival(id, packet, lost) => self.arrive(id, packet, lost, log),
                 Due::Load(at) => self.ask_next(at, log),
                 Due::Waited(node, waiting) => self.take(node, waiting, log),
+                Due::Turn(node) => self.take_turn(node, log),
                 Due::SecondPass(node) => self.second_pass(node, log),
             },
             Next::Wake(node) => {

@@ -177,7 +177,7 @@ fn a_players_messages_flow_unless_motion_is_reduced() {
         page.emulate_media(&[("prefers-reduced-motion", motion)]);
         page.open_raw(&site.url("article.html"));
         page.wait_until("it has the loads", &has("serves"));
-        assert_eq!(page.execute(&format!("return {}", has("slower than life")), &[]), flows);
+        assert_eq!(page.execute(&format!("return {}", has("writeread")), &[]), flows);
     }
     page.assert_no_errors();
 }

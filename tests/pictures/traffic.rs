@@ -1,5 +1,6 @@
 //! The count of a workload. The picture's own text is compared with the report of `run --json` and with the checkers.
 
+mod capacity;
 mod charts;
 mod comparisons;
 mod demand;

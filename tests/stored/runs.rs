@@ -77,14 +77,14 @@ fn digest(file: &ScenarioFile, acts: &[Placed]) -> String {
 
 #[test]
 fn a_file_keeps_its_digest() {
-    for pin in pins(include_str!("links/files.txt"), 100) {
+    for pin in pins(include_str!("links/files.txt"), 101) {
         assert_eq!(digest(&pin.file(), &[]), pin.current().digest, "{}.toml", pin.name);
     }
 }
 
 #[test]
 fn a_link_holds_its_whole_file_and_is_written_as_it_was() {
-    for pin in pins(include_str!("links/files.txt"), 100) {
+    for pin in pins(include_str!("links/files.txt"), 101) {
         pin.assert_holds_its_file();
     }
 }

@@ -15,8 +15,8 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 const NOTES: &str = "\
-The search uses the scenario's [cluster] and [network], and ignores its steps. Without --break, it prints a table of
-all properties by fault class.
+The search uses the scenario's [cluster] and [network], and ignores its steps and its capacity. Without --break, it
+prints a table of all properties by fault class.
 
 With --break, the exit status is 0 if a counterexample was found and 1 if not. Finding none is not a proof.";
 
@@ -95,16 +95,20 @@ fn table(search: &Search, origin: &Scenario, json: bool) -> Result<ExitCode, Fai
     let mut table = Table::of(search, &rows);
     table.add_remedies(search, &rows, &mut |_| ());
     drop(bar);
-    let warning = assumed_replication(origin);
+    let warnings = warnings(origin);
     print(&if json {
-        json_text(table.to_json(), warning)
+        json_text(table.to_json(), warnings)
     } else {
-        text::warning(warning.as_deref()) + &text::table(&table, search.store())
+        text::warnings(&warnings) + &text::table(&table, search.store())
     })
 }
 
-fn json_text(mut result: serde_json::Value, warning: Option<String>) -> String {
-    result["warnings"] = Vec::from_iter(warning).into();
+fn warnings(origin: &Scenario) -> Vec<String> {
+    assumed_replication(origin).into_iter().chain(Search::omitted_capacity(&origin.setup)).collect()
+}
+
+fn json_text(mut result: serde_json::Value, warnings: Vec<String>) -> String {
+    result["warnings"] = warnings.into();
     format!("{result:#}\n")
 }
 
@@ -124,8 +128,8 @@ fn one(
     let remedy = found.counterexample.as_ref().and_then(|found| search.remedy(found));
     drop(bar);
     let finding = Finding::of(search, property, &found, remedy.as_ref());
-    let warning = assumed_replication(origin);
-    let mut text = text::warning(warning.as_deref()) + &text::finding(&finding, search.store());
+    let warnings = warnings(origin);
+    let mut text = text::warnings(&warnings) + &text::finding(&finding, search.store());
     match (finding.counterexample.as_ref().map(|found| &found.scenario), out) {
         (Some(scenario), Some(out)) => {
             fs::write(out, scenario).map_err(|error| {
@@ -143,7 +147,7 @@ fn one(
         (None, _) => {}
     }
     output::allow_closed_pipe(print(&if options.json {
-        json_text(finding.to_json(), warning)
+        json_text(finding.to_json(), warnings)
     } else {
         text
     }))?;

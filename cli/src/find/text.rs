@@ -5,8 +5,8 @@ use ringside_sim::preset::Store;
 use ringside_sim::{Claim, plural};
 use std::collections::BTreeSet;
 
-pub(super) fn warning(warning: Option<&str>) -> String {
-    warning.map(|warning| format!("{warning}\n\n")).unwrap_or_default()
+pub(super) fn warnings(warnings: &[String]) -> String {
+    warnings.iter().map(|warning| warning.clone() + "\n\n").collect()
 }
 
 pub(super) fn table(Table { runs, properties: rows, .. }: &Table, store: Option<Store>) -> String {

@@ -97,7 +97,7 @@ pub(super) fn text(options: &Options, grid: &Grid) -> String {
         row(&format!("R = {r}"), head, (1..=n).map(|w| missed(r, w)).collect())
     }));
     format!(
-        "N = {n}, latency {}, {}\ntrials: {}, seed {}; a read asks all replicas\n\n\
+        "N = {n}, latency {}, {}\ntrials: {}, seed {}; a read asks all replicas, and none is overloaded\n\n\
          Reads that miss a write that was acknowledged right before they began\n{}",
         options.latency.escape_debug(),
         coordinator_text(options.coordinator),

@@ -1,6 +1,6 @@
 //! `ringside ring FILE`: ownership and availability of a scenario's cluster.
 
-use ringside_scene::text::cells;
+use ringside_scene::text::{cells, grouped};
 use ringside_sim::ScenarioFile;
 use ringside_sim::availability::{Availability, Outage, Row, Scope, Share, omitted_faults};
 use ringside_sim::import::{assumed_replication, ownership_error};
@@ -23,11 +23,15 @@ pub(super) fn to_json(scenario: &ScenarioFile) -> Value {
         }
         level
     };
-    json!({
+    let mut all = json!({
         "ownership": nodes.collect::<Value>(),
         "availability": table.rows.iter().map(level).collect::<Value>(),
         "assumptions": assumptions(scenario, &table),
-    })
+    });
+    if let Some((node, puts)) = table.saturation(setup.capacity) {
+        all["saturation"] = json!({ "node": setup.name(node), "puts_per_second": puts });
+    }
+    all
 }
 
 /// Marks the JSON object that holds a share, if the share is an estimate.
@@ -63,11 +67,24 @@ pub(super) fn to_text(scenario: &ScenarioFile) -> String {
         "still available after the worst"
     };
     format!(
-        "{}\nKeys {when} failure of each kind:\n\n{}\n{}\n",
+        "{}\n{}Keys {when} failure of each kind:\n\n{}\n{}\n",
         aligned(&nodes),
+        saturation(scenario, &table).unwrap_or_default(),
         aligned(&levels),
         assumptions(scenario, &table).join("\n")
     )
+}
+
+fn saturation(scenario: &ScenarioFile, table: &Availability) -> Option<String> {
+    let setup = scenario.setup();
+    let (node, puts) = table.saturation(setup.capacity)?;
+    Some(format!(
+        "With capacity = {}, the busiest node, {}, saturates when the cluster gets about {} puts a second.\n\
+         That assumes evenly used keys, and all nodes up.\n\n",
+        setup.capacity,
+        setup.name(node),
+        grouped(usize::try_from(puts).unwrap_or(usize::MAX))
+    ))
 }
 
 fn assumptions(scenario: &ScenarioFile, table: &Availability) -> Vec<String> {

@@ -106,3 +106,12 @@ fn a_counterexample_is_found_and_replayed_on_the_placed_ring() {
     let (_, walk) = ringside(&folder, "ring own.toml --key cart");
     assert!(walk.contains("preference  D E"), "{walk}");
 }
+
+#[test]
+fn the_search_says_that_it_leaves_out_a_capacity() {
+    let args = ["find", "-", "--break", "fresh-reads", "--json"];
+    let output = crate::piped(&args, b"ringside = 2\ncluster = { r = 1, w = 1, capacity = 50 }");
+    let finding: Value = serde_json::from_slice(&output.stdout).unwrap();
+    assert!(finding["warnings"][0].as_str().unwrap().contains("leaves out capacity = 50"), "{finding}");
+    assert!(!finding["counterexample"]["scenario"].as_str().unwrap().contains("capacity"), "{finding}");
+}

@@ -109,3 +109,22 @@ fn a_placed_key_has_its_position_in_the_units_of_the_file() {
     let text = String::from_utf8_lossy(&output.stdout);
     assert!(text.contains("position    3\npreference  Q S\n"), "{output:?}");
 }
+
+#[test]
+fn a_run_is_overloaded_just_above_the_rate_of_saturation_and_not_below_it() {
+    let cluster = "ringside = 2\ncluster = { capacity = 400, vnodes = 2, timeout = '2s' }\n";
+    let output = |args: &[&str], file: &str| String::from_utf8(piped(args, file.as_bytes()).stdout).unwrap();
+    let report: Value = serde_json::from_str(&output(&["ring", "-", "--json"], cluster)).unwrap();
+    let puts = report["saturation"]["puts_per_second"].as_u64().unwrap();
+    let node = report["saturation"]["node"].as_str().unwrap();
+    let text = output(&["ring", "-"], cluster);
+    assert!(text.contains(&format!("{node}, saturates when the cluster gets about {puts} puts")), "{text}");
+    for (percent, is_overloaded) in [(85, false), (115, true)] {
+        let rate = puts * percent / 100;
+        let load =
+            format!("step = [{{ workload = {{ rate = {rate}, for = '3s', keys = 100000, reads = '0%' }} }}]");
+        let report = output(&["run", "-"], &format!("{cluster}{load}"));
+        assert_eq!(report.contains("Overload "), is_overloaded, "{report}");
+    }
+    assert!(!output(&["ring", "-"], "ringside = 2").contains("saturates"));
+}

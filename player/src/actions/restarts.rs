@@ -178,6 +178,7 @@ pub(crate) fn setup_in_force(run: &Run) -> Setup {
         joiners: 0,
         zones: all.zones.iter().filter_map(|(node, zone)| Some((renumbered(node)?, zone.clone()))).collect(),
         config: now.config.clone(),
+        capacity: now.capacity,
         network: now.network.clone(),
         ..all.clone()
     };

@@ -48,7 +48,7 @@ impl Retelling {
             keys.push(picture.key.as_ref()?);
         }
         let Scenario { mut setup, data, filler, look, .. } = without_keys(&file, &unused).scenario().clone();
-        setup.config = settings.iter().fold(setup.config, |config, change| change.apply(&config));
+        settings.iter().for_each(|change| setup.set(change));
         let file = Scenario { title, setup, data, filler, steps, look, ..Scenario::default() }.into();
         let file = without_idle_joiners(&file, acts);
         let start = told.first().map_or(0, |first| first.at.as_micros() / 1_000_000);

@@ -249,10 +249,12 @@ pub(super) fn answer_between(run: &Run, before: u64, after: u64) -> Option<Strin
     };
     let mut requests = events.flat_map(|event| {
         let at_once = match &event.what {
-            What::GaveUp(request) | What::Asked(_, request) => Some(request),
+            What::GaveUp(request) | What::Asked(_, request) | What::RequestShed(_, request) => Some(request),
             What::Act { request, .. } => request.as_ref(),
             What::Delivered(_)
             | What::Waits(_)
+            | What::Queued(_)
+            | What::RequestQueued(..)
             | What::Took(..)
             | What::Expired(..)
             | What::Lost(..)

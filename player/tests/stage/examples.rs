@@ -16,7 +16,7 @@ const DOCS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs");
 const ROOMS: [Size; 2] = [Size { width: 700.0, height: 400.0 }, Size { width: 360.0, height: 370.0 }];
 
 /// Each figure by the name of its picture, with the texts that it must show, and those that it must not.
-const FIGURES: [(&str, &[&str], &[&str]); 24] = [
+const FIGURES: [(&str, &[&str], &[&str]); 27] = [
     (
         "join",
         &["k1 at 5", "k2 at 38", "k3 at 90", "C → E", "10", "30", "45", "55", "80", "1 of 3 keys moved"],
@@ -53,6 +53,9 @@ const FIGURES: [(&str, &[&str], &[&str]); 24] = [
     ("hints", &["B down", "0 stale", "0 failed", "Stale copies"], &[]),
     ("slow-node", &["B slow", "R = 3", "0 failed", "Gets"], &[]),
     ("hot-key", &["key1: 61 %", "on B, C and D", "0 failed"], &[]),
+    ("growth", &["✕ 355 of 7,250 failed", "F join"], &["0 failed", "overloaded"]),
+    ("hot-key-overload", &["key1: 62 %", "✕ overloaded"], &["0 failed"]),
+    ("survivors", &["C down", "✕ overloaded"], &["0 failed"]),
 ];
 
 /// Each fence, with the name of the picture that follows it.

@@ -90,6 +90,7 @@ impl Comparison {
 
     async fn of(left: &Recording, extent: Extent, versus: &Versus) -> Result<Self, String> {
         let versus = versus
+            .against(extent.capacities(left))
             .constant(&extent.configs, extent.is_manual)
             .except_during(&Performed::missed_writes(left), &Experiment::settings_of_missed_write());
         let mut twin = right_side(left, &extent, &versus).await?;

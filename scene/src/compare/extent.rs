@@ -11,7 +11,7 @@ use crate::story::{Performed, Story};
 use ringside_core::Config;
 use ringside_sim::recording::LoadPeriod;
 use ringside_sim::slices::{EVENTS_PER_SLICE, end_of_slice};
-use ringside_sim::{Act, Event, NodeState, Op, Placed, Recording, What};
+use ringside_sim::{Act, Capacity, Event, NodeState, Op, Placed, Recording, What};
 
 /// The maximum number of events in a story besides its workloads, so that a comparison is ready quickly.
 const MAX_EVENTS: u64 = 60_000;
@@ -101,6 +101,15 @@ impl Extent {
     /// The story's last period of load; `None` if it has no workload.
     pub(super) fn load(&self, run: &Recording) -> Option<LoadPeriod> {
         run.load_period(self.ends).filter(|period| period.ends.is_none_or(|end| end >= self.begins))
+    }
+
+    /// The capacities that the story's requests ran under, in order.
+    pub(super) fn capacities(&self, run: &Recording) -> Vec<Capacity> {
+        let requests = run.trace().requests();
+        let begun = |position| requests.partition_point(|op| op.start_at < position);
+        let own = requests.range(begun(self.begins)..begun(self.ends + 1));
+        let [first, last] = [own.iter().next(), own.last()].map(|op| op.map_or(self.ends, |op| op.start_at));
+        run.trace().capacities(run.setup(), first, last)
     }
 
     /// The latest story of a run that has been [simulated](simulate).

@@ -142,9 +142,10 @@ impl Repetition {
     /// Repeats `op` under the settings in force at `position`. `None` if it is still pending there, or cannot be repeated.
     fn of(run: &Recording, op: &Op, position: u64) -> Option<Self> {
         let end = op.end_by(position).filter(|_| !op.is_of_workload())?;
-        let then = run.snapshot(op.start_at).config;
-        let now = run.snapshot(position).config;
-        let versus = Versus::of(&ConfigChange::between(&then, &now), run.setup(), &then);
+        let [then, now] = [op.start_at, position].map(|at| run.snapshot(at));
+        let change =
+            ConfigChange { capacity: Some(now.capacity), ..ConfigChange::between(&then.config, &now.config) };
+        let versus = Versus::of(&change, run.setup(), &then.config).against(vec![then.capacity]);
         Some(Self {
             twin: at_once(run.twin(op.start_at..=end.position, &versus, most_events(run))).ok()?,
             versus,

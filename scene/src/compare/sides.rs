@@ -85,8 +85,10 @@ fn original(left: &Recording, extent: &Extent, key: &str, other: &str) -> Settin
         _ if let Some(setting) = FixedSetting::named(key) => setting.written(setup),
         _ => {
             let setting = SETTINGS.iter().find(|setting| setting.key.name == key);
-            let mut values: Vec<String> =
-                configs.iter().filter_map(|config| setting?.written(&ConfigChange::to(config))).collect();
+            let capacities = extent.capacities(left).into_iter().map(Some);
+            let capacities = capacities.map(|capacity| ConfigChange { capacity, ..ConfigChange::default() });
+            let all = configs.iter().map(ConfigChange::to).chain(capacities);
+            let mut values: Vec<String> = all.filter_map(|change| setting?.written(&change)).collect();
             values.dedup();
             match &values[..] {
                 [] => "as before".to_owned(),

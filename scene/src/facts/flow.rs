@@ -31,6 +31,9 @@ const BACKGROUND: [(Kind, Cargo, usize); 5] = [
     (Kind::Hint, Cargo::Hint, 3),
 ];
 
+/// The share of its messages that a flow keeps if nodes have a capacity, whose queues need the room.
+const AMONG_QUEUES: f64 = 0.35;
+
 /// What a travelling mark stands for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Cargo {
@@ -52,6 +55,8 @@ pub(crate) struct Flow {
     hop: Span,
     /// The time at which the period of load began.
     since: Time,
+    /// The share of the usual number of messages that travel.
+    density: f64,
 }
 
 /// A message on its slowed way.
@@ -84,17 +89,14 @@ impl Flow {
         let rates = Schedule::of(view.trace(), view.position)?.rates_until(view.snapshot.at);
         // A coordinator is usually a replica itself, and some requests are forwarded to it.
         let messages = f64::from(view.snapshot.replicas()) - 0.5;
-        let one_in = |rate: u64| round_count(rate as f64 * hop / 1e6 * messages / most) as usize;
+        let density = if view.snapshot.capacity.limit().is_some() { AMONG_QUEUES } else { 1.0 };
+        let one_in = |rate: u64| round_count(rate as f64 * hop / 1e6 * messages / (most * density)) as usize;
         Some(Self {
             samples: rates.into_iter().map(|(since, rate)| (since, one_in(rate))).collect(),
             hop: Span::from_micros((hop as u64).max(SLOTS)),
             since: view.trace().time_of(begins),
+            density,
         })
-    }
-
-    /// Of the latest requests, one in this many is sampled.
-    pub(crate) fn one_in(&self) -> usize {
-        self.samples.last().map_or(1, |(_, one_in)| *one_in)
     }
 
     /// The messages that travel at the view's moment. Those of background work come last.
@@ -116,6 +118,7 @@ impl Flow {
             }
         }
         for (kind, cargo, most) in BACKGROUND {
+            let most = ((most as f64 * self.density) as usize).max(1);
             let sampled = self.sampled_background(view, kind, most);
             all.extend(sampled.into_iter().filter_map(|id| self.traveller(view, id, cargo, Span::ZERO)));
         }

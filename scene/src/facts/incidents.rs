@@ -4,6 +4,7 @@ use super::faults::stretches;
 use crate::View;
 use ringside_core::order::by_number;
 use ringside_core::{NodeId, Time, Want};
+use ringside_sim::Setup;
 use ringside_sim::faults::{Fault, FaultPeriod, LinkFault};
 use ringside_sim::lesson::Spot;
 use ringside_sim::vocabulary::SETTINGS;
@@ -117,7 +118,7 @@ fn new_values(view: &View<'_>) -> Vec<NewValue> {
     for (position, event) in view.trace().acts().take_while(|(position, _)| *position <= view.position) {
         let Some(Act::Set(change)) = event.act() else { continue };
         let changed = change.apply(&config);
-        let all = ConfigChange::between(&config, &changed);
+        let all = ConfigChange { capacity: change.capacity, ..ConfigChange::between(&config, &changed) };
         config = changed;
         let is_ahead = |end: Option<Spot>| end.is_none_or(|end| position < end.position);
         let raise = raises
@@ -131,7 +132,10 @@ fn new_values(view: &View<'_>) -> Vec<NewValue> {
             // Taking back a value that has not taken effect changes nothing.
             let is_in_force = match values.iter().rfind(|it| it.index == index) {
                 Some(last) => last.change == change,
-                None => change.apply(&view.setup().config) == view.setup().config,
+                None => {
+                    let Setup { config, capacity, .. } = view.setup();
+                    change.apply(config) == *config && change.capacity.is_none_or(|it| it == *capacity)
+                }
             };
             if is_in_force {
                 continue;

@@ -31,7 +31,8 @@ impl Schedule {
         Self::between(view.trace(), shown_since(view), view.position).filter(|_| view.close_up().is_none())
     }
 
-    fn between(trace: &Trace, since: u64, position: u64) -> Option<Self> {
+    /// The workloads that have begun between two positions.
+    pub(crate) fn between(trace: &Trace, since: u64, position: u64) -> Option<Self> {
         let mut all: Vec<Sending> = Vec::new();
         for (here, event) in trace.acts().take_while(|(at, _)| *at <= position).filter(|(at, _)| *at > since)
         {
@@ -82,7 +83,8 @@ impl Schedule {
         rates
     }
 
-    fn rate_at(&self, at: Time) -> u64 {
+    /// The number of requests a second at a time.
+    pub(crate) fn rate_at(&self, at: Time) -> u64 {
         self.0.iter().filter(|it| it.times.contains(&at)).map(|it| u64::from(it.rate)).sum()
     }
 

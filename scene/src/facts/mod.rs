@@ -3,6 +3,7 @@
 pub(crate) mod answer;
 pub(crate) mod balance;
 pub(crate) mod belief;
+pub(crate) mod busy;
 pub(crate) mod cause;
 pub(crate) mod client;
 pub(crate) mod close_up;
@@ -31,6 +32,7 @@ pub(crate) mod missed;
 pub(crate) mod modulo;
 pub(crate) mod movement;
 pub(crate) mod news;
+pub(crate) mod overload;
 pub(crate) mod probe;
 pub mod progress;
 pub(crate) mod race;
@@ -108,12 +110,14 @@ pub(crate) fn is_manual(recording: &Recording, position: u64) -> bool {
 pub(crate) fn request_of(trace: &Trace, event: &Event) -> Option<RequestId> {
     let of_message = |id: MessageId| trace.messages().get(id.0 as usize)?.envelope.message.request();
     let request = match event.what {
-        What::Delivered(id) | What::Waits(id) | What::Lost(id, _) => of_message(id),
+        What::Delivered(id) | What::Waits(id) | What::Queued(id) | What::Lost(id, _) => of_message(id),
         What::Act { ref act, .. } if let Act::ToMessage { message, .. } = **act => of_message(message),
         What::Woke(_, Wake::TimeLimit(request) | Wake::HalfTime(request) | Wake::SlowRead(request))
         | What::GaveUp(request)
         | What::Asked(_, request)
         | What::Expired(_, request)
+        | What::RequestQueued(_, request)
+        | What::RequestShed(_, request)
         | What::Took(_, request) => Some(request),
         What::Act { request, .. } => request,
         What::Woke(..) => None,

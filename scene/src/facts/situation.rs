@@ -4,6 +4,7 @@
 //! until the next action, and a caption need not change with the counts.
 
 use super::cause::Reach;
+use super::overload::Overload;
 use super::series::RequestKind;
 use super::totals::TrafficHarm;
 use crate::View;
@@ -57,6 +58,10 @@ pub(crate) enum Cause<'a> {
     Undetected,
     /// Requests time out that a paused node has received or coordinates.
     AtPausedNode,
+    /// Requests fail, or are slow, at overloaded nodes.
+    Overload(Overload),
+    /// Requests have failed only because of overload, and none has lately.
+    PastOverload,
     /// Requests have failed for a reason that is not known.
     Failures,
     /// With fallbacks, a get on one side of a partition has missed a write on the other.
@@ -98,6 +103,11 @@ impl<'a> Situation<'a> {
             Requests { view, since, ops: begun.range(begun.partition_point(|op| op.start_at <= since)..) };
         let trouble = Trouble::of(view);
         let cause = TrafficHarm::ALL.into_iter().find_map(|harm| requests.cause_of(harm, trouble.as_ref()));
+        let overload = || Overload::now(view, since).map(Cause::Overload);
+        let cause = match cause {
+            Some(Cause::PastOverload) | None => overload().or(cause),
+            Some(_) => cause,
+        };
         Self { action, cause, course: requests.course(trouble.as_ref()), trouble }
     }
 }
@@ -152,7 +162,8 @@ impl<'a> Requests<'_, 'a> {
             TrafficHarm::Failures => {
                 let failure = self.failure(trouble)?;
                 // The stale gets of a partition last, and would take turns with its first timeouts.
-                let is_passing = is_split && matches!(failure, Cause::Undetected);
+                let is_passing = is_split && matches!(failure, Cause::Undetected)
+                    || matches!(failure, Cause::PastOverload);
                 is_passing.then(|| self.stale_get()).flatten().or(Some(failure))
             }
             TrafficHarm::StaleGets => self.stale_get(),
@@ -193,11 +204,24 @@ impl<'a> Requests<'_, 'a> {
     }
 
     fn failure(&self, trouble: Option<&Trouble>) -> Option<Cause<'a>> {
-        let failed = || self.all().filter(|op| self.has_failed(op));
-        let latest = failed().next_back()?;
+        self.all().rfind(|op| self.has_failed(op))?;
         if !self.view.snapshot.plan.members().iter().any(|node| self.view.runs(*node)) {
             return Some(Cause::NoNode);
         }
+        let recent = self.all().rev().filter(|op| self.has_failed(op)).take(SAMPLE);
+        let (shed, others): (Vec<&Op>, Vec<&Op>) =
+            recent.partition(|op| self.view.trace().overload(self.view.setup(), op).is_some());
+        if shed.len() > others.len()
+            && let Some(overload) = Overload::now(self.view, self.since)
+        {
+            return Some(Cause::Overload(overload));
+        }
+        let Some(latest) = others.first() else { return Some(Cause::PastOverload) };
+        let failed = || {
+            self.all().filter(|op| {
+                self.has_failed(op) && self.view.trace().overload(self.view.setup(), op).is_none()
+            })
+        };
         if !matches!(trouble, Some(Trouble::Partition | Trouble::Stopped(_))) || !has_plain_quorums(self.view)
         {
             return Some(Cause::Failures);

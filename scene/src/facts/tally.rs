@@ -30,6 +30,8 @@ pub(crate) enum Mishap {
     Down,
     /// A partition or a cut link stopped the write or read.
     CutOff,
+    /// The node shed the write or read, since it was overloaded.
+    Shed,
     /// The write or read was lost in another way.
     Lost,
     /// The node did respond.
@@ -135,6 +137,7 @@ impl Tally {
         Some(match traffic.asks.last()?.fate?.lost? {
             Loss::Down => Mishap::Down,
             Loss::Cut => Mishap::CutOff,
+            Loss::Shed => Mishap::Shed,
             Loss::Chance | Loss::Dropped | Loss::Corrupted | Loss::Expired => Mishap::Lost,
         })
     }

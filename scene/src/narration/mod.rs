@@ -10,6 +10,7 @@ mod loss;
 pub mod markdown;
 pub mod narrate;
 pub mod next;
+pub(crate) mod overload;
 pub(crate) mod prose;
 mod recovery;
 pub(crate) mod settings;

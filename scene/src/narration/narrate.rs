@@ -86,11 +86,13 @@ pub(crate) fn sentence(view: &View<'_>) -> Sentence {
 /// A sentence that names the event's request, if the drawing shows another request. Otherwise empty.
 fn other_request(view: &View<'_>, event: &Event) -> String {
     let request = match &event.what {
-        What::Delivered(id) | What::Waits(id) | What::Lost(id, _) => {
+        What::Delivered(id) | What::Waits(id) | What::Queued(id) | What::Lost(id, _) => {
             view.trace().message(*id).envelope.message.request()
         }
         What::Woke(_, Wake::TimeLimit(request) | Wake::HalfTime(request) | Wake::SlowRead(request))
         | What::GaveUp(request)
+        | What::RequestQueued(_, request)
+        | What::RequestShed(_, request)
         | What::Expired(_, request) => Some(*request),
         What::Act { .. } | What::Asked(..) | What::Took(..) | What::Woke(..) => None,
     };
@@ -153,6 +155,9 @@ fn of(view: &View<'_>, event: &Event) -> Sentence {
             words.and(&handoff::changes(view, event, to)).and(&beliefs::changed(view, event, to))
         }
         What::Waits(id) => messages::waits(view, view.trace().message(*id)),
+        What::Queued(id) => messages::queued(view, view.trace().message(*id)),
+        What::RequestQueued(node, request) => requests::queued(view, *node, *request),
+        What::RequestShed(node, request) => requests::shed(view, *node, *request),
         What::Took(node, request) => requests::took(view, event, *node, *request),
         What::Expired(node, request) => requests::expired(view, *node, *request),
         What::Lost(id, loss) => messages::lost(view, view.trace().message(*id), *loss),

@@ -2,10 +2,12 @@
 //! scenario.
 
 use crate::View;
+use crate::facts::busy::is_queued;
 use crate::facts::transit::{Stand, under_way};
 use crate::narration::text;
 use ringside_core::order::by_number;
 use ringside_core::{NodeId, Time, Wake};
+use ringside_sim::snapshot::Work;
 use ringside_sim::{MessageId, NodeState, What, When};
 
 /// Everything that can happen next.
@@ -63,8 +65,9 @@ fn carried(view: &View<'_>, (id, stand): &(MessageId, Stand)) -> Option<Carried>
         Stand::Moving(_) => Some(message.way(view.position)?.due),
         Stand::Lost(..) | Stand::Absent => return None,
     };
-    // A message that waits at a paused node is no longer in flight.
-    let waits = view.state(envelope.to) == NodeState::Paused && due.is_some_and(|due| due <= view.now);
+    // A message that waits at a paused or busy node is no longer in flight.
+    let waits = view.state(envelope.to) == NodeState::Paused && due.is_some_and(|due| due <= view.now)
+        || is_queued(view, envelope.to, Work::Message(*id));
     let kind = text::message(view.trace(), &envelope.message);
     let told = format!("{kind} {} → {}", view.name(envelope.from), view.name(envelope.to));
     (!waits).then_some(Carried { id: *id, told, due })
@@ -143,7 +146,7 @@ mod tests {
                 let event = &run.trace().events()[position as usize];
                 let told = |sure: &Sure| sure.at == event.at;
                 let predicted = match event.what {
-                    What::Delivered(id) | What::Lost(id, _) | What::Waits(id) => {
+                    What::Delivered(id) | What::Lost(id, _) | What::Waits(id) | What::Queued(id) => {
                         let first = next.messages.iter().find(|message| message.due.is_some());
                         let there = next.messages.iter().any(|message| message.id == id);
                         there && first.is_some_and(|first| first.due == Some(event.at))
@@ -152,6 +155,8 @@ mod tests {
                     What::Act { .. }
                     | What::Asked(..)
                     | What::Took(..)
+                    | What::RequestQueued(..)
+                    | What::RequestShed(..)
                     | What::Expired(..)
                     | What::GaveUp(_) => true,
                 };

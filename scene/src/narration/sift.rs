@@ -79,7 +79,12 @@ impl Topic {
     /// The primary topic of an event.
     fn of(trace: &Trace, event: &Event) -> Self {
         match &event.what {
-            What::Asked(..) | What::Took(..) | What::Expired(..) | What::GaveUp(_) => Self::Requests,
+            What::Asked(..)
+            | What::RequestQueued(..)
+            | What::RequestShed(..)
+            | What::Took(..)
+            | What::Expired(..)
+            | What::GaveUp(_) => Self::Requests,
             What::Act { act, .. } if let Act::Operation(_) = &**act => Self::Requests,
             What::Act { act, .. }
                 if let Act::Join(_)
@@ -92,7 +97,7 @@ impl Topic {
             }
             What::Act { act, .. } if let Act::Repair(_) = &**act => Self::Repairs,
             What::Act { .. } => Self::Faults,
-            What::Delivered(id) | What::Waits(id) | What::Lost(id, _) => {
+            What::Delivered(id) | What::Waits(id) | What::Queued(id) | What::Lost(id, _) => {
                 Self::of_messages(trace.message(*id).envelope.message.kind())
             }
             What::Woke(_, wake) => match wake {
@@ -154,11 +159,15 @@ fn concerns(trace: &Trace, event: &Event, node: NodeId) -> bool {
             nodes.is_empty() || nodes.contains(&node)
         }
         What::Asked(via, _) => *via == node,
-        What::Delivered(id) | What::Waits(id) | What::Lost(id, _) => {
+        What::Delivered(id) | What::Waits(id) | What::Queued(id) | What::Lost(id, _) => {
             let envelope = &trace.message(*id).envelope;
             envelope.from == node || envelope.to == node
         }
-        What::Took(at, _) | What::Expired(at, _) | What::Woke(at, _) => *at == node,
+        What::RequestQueued(at, _)
+        | What::RequestShed(at, _)
+        | What::Took(at, _)
+        | What::Expired(at, _)
+        | What::Woke(at, _) => *at == node,
         What::GaveUp(request) => via(request),
     }
 }
@@ -171,11 +180,13 @@ fn is_about(trace: &Trace, event: &Event, key: &Key) -> bool {
         What::Act { act, .. } if let Act::Operation(operation) = &**act => operation.key == *key,
         What::Asked(_, request) => asks(*request),
         What::Act { .. } => false,
-        What::Delivered(id) | What::Waits(id) | What::Lost(id, _) => {
+        What::Delivered(id) | What::Waits(id) | What::Queued(id) | What::Lost(id, _) => {
             let message = &trace.message(*id).envelope.message;
             message.request().is_some_and(asks) || carries(message, key)
         }
         What::Took(_, request)
+        | What::RequestQueued(_, request)
+        | What::RequestShed(_, request)
         | What::Expired(_, request)
         | What::GaveUp(request)
         | What::Woke(_, Wake::HalfTime(request) | Wake::SlowRead(request) | Wake::TimeLimit(request)) => {

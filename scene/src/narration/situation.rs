@@ -3,7 +3,7 @@
 
 use super::narrate::Sentence;
 use super::traffic::share;
-use super::{text, wording};
+use super::{overload, text, wording};
 use crate::View;
 use crate::facts::missed::Mender;
 use crate::facts::relief::{Gain, Relief};
@@ -36,6 +36,11 @@ pub(crate) fn of_cause(view: &View<'_>, trouble: Option<&Trouble>, cause: &Cause
             "Some gets time out, since their coordinators still wait for silent replicas instead of asking fallbacks.",
         ),
         Cause::AtPausedNode => Sentence::new(lead(""), "Requests that go through a paused node time out."),
+        Cause::Overload(ref overload) if trouble.is_some() => {
+            Sentence::new(lead(""), overload::live(overload).whole())
+        }
+        Cause::Overload(ref overload) => overload::live(overload),
+        Cause::PastOverload => Sentence::new(lead("The nodes keep up again."), overload::HAS_PASSED),
         Cause::Failures if trouble.is_some() => Sentence::new(lead(""), FAILED_SINCE),
         Cause::Failures => Sentence::new("Some requests have failed.", ""),
         Cause::Stale(_, Some(Staleness::NoOverlap { n, r, w, .. })) if has_plain_quorums(view) => {

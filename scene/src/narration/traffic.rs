@@ -1,13 +1,16 @@
 //! The count of a run's requests in sentences, for captions, text alternatives and reports.
 
 use super::narrate::Sentence;
+use super::overload;
 use super::text::{self, counted, grouped};
-use crate::View;
+use crate::facts::busy::Utilization;
 use crate::facts::demand::{Demand, Keys, Load, extremes, is_uneven};
+use crate::facts::overload::Overload;
 use crate::facts::rows::{Row, Survey, Trend};
 use crate::facts::series::{RequestKind, Series};
 use crate::facts::slow_requests::SlowRequests;
 use crate::facts::totals::{MEDIAN, TAIL, Totals};
+use crate::{Selection, View};
 use ringside_sim::traffic::{Counts, Losses, Requests, SplitBrain};
 use ringside_sim::{Recording, Setup, Snapshot};
 
@@ -17,7 +20,11 @@ pub fn sentences(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
     let totals = Totals::of(recording, snapshot);
     let uncounted = (totals.losses.lost > 0 || totals.split.overwritten > 0)
         .then(|| "A write that a later one has superseded does not count as lost.".to_owned());
-    outcomes(&totals).into_iter().chain(uncounted).chain(latencies(&totals)).collect()
+    let selection = &Selection::default();
+    let view = View { recording, snapshot, position: snapshot.position, now: snapshot.at, selection };
+    let failed = totals.traffic.counts().failed;
+    let overload = Overload::so_far(&view).map(|it| overload::so_far(&view, &it, failed));
+    outcomes(&totals).into_iter().chain(overload).chain(uncounted).chain(latencies(&totals)).collect()
 }
 
 pub(crate) fn of_totals(totals: &Totals) -> Vec<String> {
@@ -25,8 +32,14 @@ pub(crate) fn of_totals(totals: &Totals) -> Vec<String> {
 }
 
 /// The caption of a workload at rest.
-pub(crate) fn caption(view: &View<'_>, totals: &Totals, slow: Option<&SlowRequests>) -> Sentence {
+pub(crate) fn caption(
+    view: &View<'_>,
+    totals: &Totals,
+    slow: Option<&SlowRequests>,
+    overload: Option<&Overload>,
+) -> Sentence {
     let mut sentences = outcomes(totals);
+    sentences.extend(overload.map(|it| overload::so_far(view, it, totals.traffic.counts().failed)));
     sentences.extend(slow.map(|slow| {
         let [part, all] = [slow.of_slow_nodes, slow.all].map(grouped);
         let share = if part == all { format!("all {all}") } else { format!("{part} of the {all}") };
@@ -140,6 +153,9 @@ pub(crate) fn share(part: usize, all: usize) -> String {
 pub(crate) fn of_loads(view: &View<'_>, demand: &Demand) -> Vec<String> {
     /// In a larger cluster, only the busiest and the idlest node are named.
     const MOST_NAMED: usize = 12;
+    if let Some(utilization) = Utilization::of(view) {
+        return Vec::from_iter(overload::of_utilization(view, &utilization));
+    }
     let loads = demand.loads(view);
     let of_all = |part| share(part, demand.requests);
     let named = |load: &Load| format!("{} {}", view.name(load.node), of_all(load.served));
@@ -151,7 +167,7 @@ pub(crate) fn of_loads(view: &View<'_>, demand: &Demand) -> Vec<String> {
         .window
         .map_or_else(|| "all requests".to_owned(), |it| format!("the requests of the last {it}"));
     let served = (!loads.is_empty()).then(|| format!("Served, of {covered}: {served}."));
-    let caveat = is_uneven(view, &loads).then(|| "Load slows no node in this model.".to_owned());
+    let caveat = is_uneven(view, &loads).then(|| "No capacity is set, so load slows no node.".to_owned());
     served.into_iter().chain(caveat).collect()
 }
 
@@ -159,7 +175,7 @@ pub(crate) fn of_loads(view: &View<'_>, demand: &Demand) -> Vec<String> {
 pub(crate) fn of_keys(demand: &Demand, keys: &Keys) -> Vec<String> {
     let hot = keys.hot().map(|hot| {
         let name = text::brief(hot.key.as_str());
-        format!("The hot key {name} has {} of those requests.", share(hot.requests, demand.requests))
+        format!("The hot key {name} has {} of the requests.", share(hot.requests, demand.requests))
     });
     let failing = (keys.failing > 0)
         .then(|| format!("For {}, most requests in some bar have failed.", counted(keys.failing, "key")));

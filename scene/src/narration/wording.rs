@@ -64,6 +64,7 @@ pub(crate) fn failure_clause(failure: Failure, view: &View<'_>, op: &Op, verb: b
     };
     match failure {
         Failure::NodeDown => format!("node {} is down", view.name(op.via)),
+        Failure::Overloaded => format!("node {} is overloaded", view.name(op.via)),
         Failure::Unanswered(_) => match crashed_handler(view.trace(), op) {
             Some(node) if verb => format!("node {} crashed before it could answer", view.name(node)),
             Some(_) if op.coordinator.is_some() => "the coordinator crashed before it answered".to_owned(),

@@ -14,6 +14,7 @@ use crate::narration::close_up::{
     of_absence, of_missed_write, of_piled_up_siblings, of_staleness, of_subject, of_superseded,
 };
 use crate::narration::narrate::Sentence;
+use crate::narration::overload::of_waits;
 use ringside_core::RequestId;
 use ringside_sim::{Op, Recording};
 
@@ -92,6 +93,8 @@ impl Scene<'_> {
             };
             return Sentence::new(usual.lead, cause.unwrap_or(usual.rest));
         }
+        let waits = if op.failure().is_none() { view.trace().waits(op) } else { Vec::new() };
+        let usual = usual.and(&of_waits(view, op.kind.name(), &waits).unwrap_or_default());
         usual.and(&of_piled_up_siblings(view, &op.key).unwrap_or_default())
     }
 

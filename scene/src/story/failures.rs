@@ -3,7 +3,7 @@
 use crate::View;
 use crate::facts::belief::Beliefs;
 use crate::narration::narrate::Sentence;
-use crate::narration::{close_up, text, wording};
+use crate::narration::{close_up, overload, text, wording};
 use ringside_sim::Failure;
 use ringside_sim::Op;
 
@@ -29,6 +29,8 @@ pub(super) fn cause_of_failure(view: &View<'_>, op: &Op) -> Option<String> {
     Some(if matches!(failure, Failure::NodeDown) {
         // Enough replicas may be up, so the caption says why they were not asked.
         format!("it was sent only to {}, which is down", view.name(op.via))
+    } else if failure == Failure::Overloaded {
+        format!("{} was overloaded, and shed it", view.name(op.via))
     } else {
         wording::failure_clause(failure, view, op, true)
     })
@@ -44,7 +46,8 @@ fn cause(view: &View<'_>, op: &Op) -> String {
     cause_of_failure(view, op).map(|why| format!("{}.", text::opening(view, &why))).unwrap_or_default()
 }
 
-/// The causes that precede a close-up. Any other story has shown them.
+/// The causes that precede a close-up, which any other story has shown, and overload, which no story shows as a step.
 fn earlier_causes(view: &View<'_>, op: &Op) -> String {
-    view.close_up().and_then(|_| close_up::of_failure(view, op)).unwrap_or_default()
+    let hidden = view.close_up().and_then(|_| close_up::of_failure(view, op));
+    hidden.into_iter().chain(overload::of_failure(view, op)).collect::<Vec<_>>().join(" ")
 }

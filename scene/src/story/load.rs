@@ -5,6 +5,7 @@ use super::{Beat, Scene, Story, Subject};
 use crate::View;
 use crate::facts::demand::{Demand, Keys};
 use crate::facts::load::{counted_period, shown_since};
+use crate::facts::overload::Overload;
 use crate::facts::slow_requests::SlowRequests;
 use crate::facts::totals::Totals;
 use ringside_sim::Recording;
@@ -100,6 +101,12 @@ impl Scene<'_> {
         let View { recording, position, .. } = self.view;
         let ended = recording.traffic(position).counts().ended();
         self.story.slow_requests.get(ended, || SlowRequests::of(recording, position))
+    }
+
+    /// The overload that the requests have met so far.
+    pub(crate) fn overload(&self) -> Rc<Option<Overload>> {
+        let ended = self.view.recording.traffic(self.view.position).counts().ended();
+        self.story.overload.get(ended, || Overload::so_far(&self.view))
     }
 
     /// Where the requests go, if the moment is about traffic. A lesson's own workload has the picture that its texts describe.

@@ -63,6 +63,7 @@ use crate::facts::lack::Lack;
 use crate::facts::loss::Loss;
 use crate::facts::movement::growth::Growth;
 use crate::facts::movement::{Movement, keys_in};
+use crate::facts::overload::Overload;
 use crate::facts::race::Case;
 use crate::facts::recovery::Tiding;
 use crate::facts::replicas::Replicas;
@@ -132,6 +133,8 @@ pub struct Story {
     rows: Memo<Rows, ()>,
     /// The slow requests, keyed by the number of requests that have ended.
     slow_requests: Memo<Option<SlowRequests>, usize>,
+    /// The overload so far, with the same key.
+    overload: Memo<Option<Overload>, usize>,
     requested_keys: Memo<Keys, Revision>,
     findings: Findings,
     pub(crate) stills: Stills,
@@ -223,6 +226,7 @@ impl Story {
             race: Memo::default(),
             rows: Memo::default(),
             slow_requests: Memo::default(),
+            overload: Memo::default(),
             requested_keys: Memo::default(),
             findings: Findings::default(),
             stills: Stills::default(),
@@ -452,7 +456,11 @@ impl Subject {
 
 /// The message that an event delivers, delays or loses.
 fn message_of(event: &Event) -> Option<MessageId> {
-    if let What::Delivered(id) | What::Lost(id, _) | What::Waits(id) = event.what { Some(id) } else { None }
+    if let What::Delivered(id) | What::Lost(id, _) | What::Waits(id) | What::Queued(id) = event.what {
+        Some(id)
+    } else {
+        None
+    }
 }
 
 /// A cache of the last result of a costly computation, under the key `K`. It keeps each frame of an animation from repeating the

@@ -8,6 +8,7 @@ use crate::facts::relief::{Relief, Windows};
 use crate::facts::situation::{Cause, Situation, Trouble};
 use crate::facts::wait;
 use crate::narration::narrate::Sentence;
+use crate::narration::overload::HAS_PASSED;
 use crate::narration::situation::{
     DISCARDED, FAILED_SINCE, of_cause, of_fault, of_health, of_lasting_harm, of_menders, of_relief,
     of_stale_gets, of_trouble,
@@ -71,6 +72,7 @@ impl Scene<'_> {
         let sentence = match (&cause, news, &trouble) {
             (Some(Cause::Stale(_, why)), Some(news), None) => news.sentence.and(of_stale_gets(view, *why)),
             (Some(Cause::Failures), Some(news), None) => news.sentence.and(FAILED_SINCE),
+            (Some(Cause::PastOverload), Some(news), None) => news.sentence.and(HAS_PASSED),
             (Some(cause), ..) => of_cause(view, trouble.as_ref(), cause),
             (None, Some(news), Some(trouble)) => news.sentence.and(&of_trouble(view, trouble)),
             (None, Some(news), None) => news.sentence,

@@ -245,7 +245,14 @@ impl Scene<'_> {
             }
             Subject::Workload => {
                 let slow = self.slow_requests();
-                Some(traffic::caption(&self.view, &self.totals(&self.view), slow.as_ref().as_ref()))
+                let overload = self.overload();
+                let totals = self.totals(&self.view);
+                Some(traffic::caption(
+                    &self.view,
+                    &totals,
+                    slow.as_ref().as_ref(),
+                    overload.as_ref().as_ref(),
+                ))
             }
             Subject::Cluster if self.is_about_placement() || is_uneventful(self.view.recording) => {
                 placement_caption(&self.view).or_else(|| rebalancing::of_raised_n(self))

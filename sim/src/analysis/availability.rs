@@ -8,6 +8,7 @@ mod start;
 
 use crate::history::snapshot::{NodeState, Snapshot};
 use crate::model::assumed::{DIVIDED_REPLICAS, has_assumed_tokens};
+use crate::model::capacity::Capacity;
 use crate::model::scenario::{Scenario, ScenarioFile};
 use crate::model::setup::Setup;
 use crate::model::vocabulary::level_name;
@@ -15,6 +16,7 @@ use crate::support::lists::list;
 use model::Model;
 use ringside_core::{Config, Level, NodeId, ReadRepair, Ring};
 use start::Start;
+use std::cmp::Reverse;
 use std::fmt;
 
 pub use start::omitted_faults;
@@ -195,6 +197,18 @@ impl Known {
         } else {
             Self::Counts
         }
+    }
+}
+
+impl Availability {
+    /// The node that holds the most keys, and the puts a second at which it is busy all the time if keys are used evenly and all
+    /// members are up. `None` without a limit.
+    #[must_use]
+    pub fn saturation(&self, capacity: Capacity) -> Option<(NodeId, u64)> {
+        let (node, share) =
+            self.ownership.iter().min_by_key(|(node, share)| (Reverse(share.positions), *node))?;
+        let puts = (u128::from(capacity.limit()?) * Ring::WHOLE).checked_div(share.positions)?;
+        Some((*node, u64::try_from(puts).ok()?))
     }
 }
 

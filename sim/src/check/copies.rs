@@ -193,6 +193,7 @@ impl<'a> Copies<'a> {
                 .and_then(|request| self.evidence.trace.op(request))
                 .map_or(NodeId::default(), |op| op.via),
             What::Waits(_) | What::Lost(..) | What::GaveUp(_) | What::Expired(..) => return,
+            What::Queued(_) | What::RequestQueued(..) | What::RequestShed(..) => return,
         };
         let acted = self.evidence.trace.reporters(position);
         for (index, note) in event.notes.iter().enumerate() {

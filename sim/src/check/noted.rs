@@ -28,9 +28,12 @@ pub(super) fn notes_until(trace: &Trace, until: u64) -> impl Iterator<Item = (u6
 /// The node at which an event happened. An action may affect several nodes; [`Trace::acted`] then has the node of each note.
 fn node(trace: &Trace, event: &Event) -> NodeId {
     match &event.what {
-        What::Delivered(id) | What::Waits(id) | What::Lost(id, _) => trace.message(*id).envelope.to,
+        What::Delivered(id) | What::Waits(id) | What::Queued(id) | What::Lost(id, _) => {
+            trace.message(*id).envelope.to
+        }
         What::Asked(via, _) => *via,
         What::Woke(node, _) | What::Took(node, _) | What::Expired(node, _) => *node,
+        What::RequestQueued(node, _) | What::RequestShed(node, _) => *node,
         What::Act { request: Some(request), .. } | What::GaveUp(request) => {
             trace.op(*request).map_or(NodeId::default(), |op| op.via)
         }

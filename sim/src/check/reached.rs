@@ -147,6 +147,7 @@ impl<'a> DiskTracker<'a> {
             What::Asked(via, _) => self.apply_notes(*via, event, None),
             What::Woke(node, _) | What::Took(node, _) => self.apply_notes(*node, event, None),
             What::Waits(_) | What::Lost(..) | What::GaveUp(_) | What::Expired(..) => {}
+            What::Queued(_) | What::RequestQueued(..) | What::RequestShed(..) => {}
         }
     }
 

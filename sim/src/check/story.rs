@@ -286,6 +286,7 @@ impl Story {
             slow: 1,
             drift: 0,
             waiting: 0,
+            queue: Vec::new(),
             durable: Disk { keys: store.clone(), hints: self.hints[id.index()].clone(), ..Disk::default() },
             hints: self.hints[id.index()].clone(),
             members: Members::default(),
@@ -300,6 +301,7 @@ impl Story {
         let mut snapshot = Snapshot {
             at: self.trace.time_of(position),
             position,
+            capacity: self.setup.capacity,
             over: self.over,
             under_way: Vec::new(),
             network: self.setup.network.clone(),

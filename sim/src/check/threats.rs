@@ -49,7 +49,8 @@ impl Recording {
 fn settings(evidence: Evidence<'_>) -> Settings<'_> {
     let Evidence { setup, trace, position, snapshot } = evidence;
     let requests = trace.ops().iter().take_while(|op| op.start_at <= position);
-    Settings::of_run(setup, snapshot, configs(setup, trace, position), requests)
+    let has_capacity = trace.capacities(setup, 0, position).iter().any(|it| it.limit().is_some());
+    Settings::of_run(setup, snapshot, configs(setup, trace, position), has_capacity, requests)
 }
 
 /// A run up to `evidence.position`, with the settings that were in force until then.
@@ -132,6 +133,8 @@ impl<'a> Run<'a> {
             Threat::LastingFault => convergence::hindered_gossip(evidence, settings.config()),
             // The case `LastingFault` covers rare exchanges too: it counts the exchanges that this run has time for.
             Threat::RareExchanges => None,
+            // Overload violates a property only by way of another threat, such as a put that times out.
+            Threat::Overload => None,
             Threat::ExpiredHint
             | Threat::WithheldHint
             | Threat::ForgottenRing
@@ -178,6 +181,7 @@ impl<'a> Run<'a> {
                 trace.hints().iter().any(|hint| hint.position <= position && hint.fact == HintFact::Expired)
             }
             Threat::WithheldHint => self.history.acknowledged().any(|(op, _)| op.is_acknowledged_by_nobody()),
+            Threat::Overload => trace.work_between(0, position).iter().any(|work| work.is_overloaded),
             Threat::StuckHint => snapshot.over && snapshot.nodes.iter().any(|node| !node.hints.is_empty()),
             _ => self.excuse_for(property, risk, None).is_some(),
         }

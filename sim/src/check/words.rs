@@ -3,7 +3,7 @@
 pub use crate::support::lists::list;
 
 use super::history::{Get, History};
-use crate::history::trace::{Op, OpKind};
+use crate::history::trace::{Failure, Op, OpKind};
 use crate::model::setup::Setup;
 use ringside_core::{Actor, Dot, NodeId, Siblings, Unwilling, VersionVector};
 use std::sync::Arc;
@@ -159,6 +159,20 @@ pub(super) fn without_hint(write: &Op) -> String {
         "at W = any, {} was acknowledged without a hint, since its replicas were past the hint window",
         write.id
     )
+}
+
+/// What a failed request had sent to the nodes that did not respond in time, as a noun.
+#[must_use]
+pub fn unserved(op: &Op) -> &'static str {
+    if op.coordinator.is_none() {
+        "forwarded request"
+    } else if matches!(op.failure(), Some(Failure::NotRepaired { .. })) {
+        "read repair"
+    } else if op.kind.is_write() {
+        "write"
+    } else {
+        "read"
+    }
 }
 
 #[cfg(test)]

@@ -2,6 +2,7 @@
 
 use super::edition::Edition;
 use super::{schema, topology};
+use crate::model::capacity::Capacity;
 use crate::model::preset::Store;
 use crate::model::setup::Setup;
 use crate::model::vocabulary::{self, ConfigChange, FIXED_SETTINGS, names};
@@ -55,7 +56,8 @@ fn settings(table: &Table<'_>, preset: Option<Store>, setup: &mut Setup) -> Read
         change.n = Some(in_each_datacenter(table, change.n.unwrap_or(setup.config.n), setup)?);
     }
     check(table, &change, &setup.config)?;
-    setup.config = change.apply(&setup.config);
+    setup.set(&change);
+    check_capacity(table, setup.capacity, &setup.config)?;
     copies(table, setup)
 }
 
@@ -181,6 +183,14 @@ pub(super) fn check(table: &Table<'_>, change: &ConfigChange, others: &Config) -
         ConfigError::Handoff => Err(at(&["hinted_handoff", "quorum"], error.to_string())),
         ConfigError::Timeout => Err(at(&["timeout"], error.to_string())),
     }
+}
+
+/// Refuses a capacity that is too low for the timeout. Both are those that are in force once the table has been applied.
+pub(super) fn check_capacity(table: &Table<'_>, capacity: Capacity, config: &Config) -> Read<()> {
+    capacity.check(config.timeout).map_err(|message| {
+        let item = table.get("capacity").or_else(|| table.get("timeout"));
+        item.map_or_else(|| table.error(&message), |item| item.error(&message))
+    })
 }
 
 fn placement(item: &Item<'_>, setup: &Setup) -> Read<Placement> {

@@ -163,11 +163,14 @@ fn check_changes(raws: &[Raw<'_>], steps: &[Step], setup: &Setup) -> Read<()> {
         by_number(&mut changes, |(_, (time, _))| time.map_or(0, |time| time.as_micros()));
     }
     let mut config = setup.config.clone();
+    let mut capacity = setup.capacity;
     for (raw, (_, change)) in changes {
         let table = action::table(&raw.action)?;
         cluster::check_copies(&table, setup)?;
         config = change.apply(&config);
+        capacity = change.capacity.unwrap_or(capacity);
         cluster::check(&table, &change, &config)?;
+        cluster::check_capacity(&table, capacity, &config)?;
     }
     check_gossip(raws, steps, setup)
 }

@@ -2,6 +2,7 @@
 
 use super::{cluster, ring, schema};
 use crate::model::act::Act;
+use crate::model::capacity::Capacity;
 use crate::model::scenario::ScenarioFile;
 use crate::model::setup::Setup;
 use crate::model::vocabulary::{ConfigChange, FIXED_SETTINGS, SETTINGS, Setting, names};
@@ -31,6 +32,8 @@ fn fixed_keys() -> Vec<&'static str> {
 pub struct Versus {
     /// The settings of the original run, which the other side is compared with.
     base: Config,
+    /// The capacities that the original run has had; never empty.
+    base_capacities: Vec<Capacity>,
     /// The live settings that differ from `base`.
     change: ConfigChange,
     /// The keys that were asked for, whether they differ from `base` or not.
@@ -66,6 +69,7 @@ impl Versus {
         let (base, setup) = (config.clone(), setup.clone());
         Self {
             base,
+            base_capacities: vec![setup.capacity],
             change: ConfigChange::default(),
             given: ConfigChange::default(),
             fixed: Vec::new(),
@@ -79,11 +83,19 @@ impl Versus {
     #[must_use]
     pub fn with(&self, change: &ConfigChange) -> Self {
         let given = self.given.then(change);
-        Self {
-            change: ConfigChange::between(&self.base, &change.apply(&self.config())),
-            given,
-            ..self.clone()
-        }
+        Self { change: self.difference(&change.apply(&self.config()), &given), given, ..self.clone() }
+    }
+
+    /// A copy for a run whose requests ran under these `capacities`, rather than under that of its setup.
+    #[must_use]
+    pub fn against(&self, capacities: Vec<Capacity>) -> Self {
+        Self { base_capacities: capacities, ..self.clone() }.with(&ConfigChange::default())
+    }
+
+    /// What differs from the original run on a side with this `config`, and with the capacity that was `given`.
+    fn difference(&self, config: &Config, given: &ConfigChange) -> ConfigChange {
+        let capacity = given.capacity.filter(|given| self.base_capacities.iter().any(|base| base != given));
+        ConfigChange { capacity, ..ConfigChange::between(&self.base, config) }
     }
 
     /// A copy for a run whose requests ran under several `configs`. If a setting varies among them and was asked for, the other
@@ -149,10 +161,12 @@ impl Versus {
     /// A copy with the further settings in `text`, which are read on top of those of `self`.
     pub(crate) fn then(&self, text: &str) -> Result<Self, String> {
         let later = Self::parse(text, &self.setup.clone().into(), &self.config())?;
+        let given = self.given.then(&later.given);
         Ok(Self {
             base: self.base.clone(),
-            change: ConfigChange::between(&self.base, &later.config()),
-            given: self.given.then(&later.given),
+            base_capacities: self.base_capacities.clone(),
+            change: self.difference(&later.config(), &given),
+            given,
             fixed: [self.fixed.as_slice(), &later.fixed].concat(),
             setup: later.setup,
             exceptions: self.exceptions.clone(),
@@ -191,6 +205,7 @@ impl Versus {
         }
         let change = ConfigChange::read(&table)?;
         cluster::check(&table, &change, &change.apply(config))?;
+        cluster::check_capacity(&table, change.capacity.unwrap_or(base.capacity), &change.apply(config))?;
         let mut setup = base.clone();
         cluster::fixed(&table, &mut setup)?;
         let is_hashed =
@@ -283,6 +298,8 @@ mod tests {
             ("read_fanout=all", ""),
             ("coordinator=any", "coordinator=any"),
             ("hint_holder=fallback", ""),
+            ("capacity=200", "capacity=200"),
+            ("capacity=none", ""),
         ] {
             assert_eq!(read("", text).as_deref(), Ok(expected), "{text}");
         }
@@ -303,6 +320,7 @@ mod tests {
             ("quorum=é", "\"sloppy\""),
             ("nodes=7", "must stay as the file has it; what can differ is"),
             ("n={east=3}", "there are none"),
+            ("capacity=10", "make timeout at least 500 ms, or capacity at least 20"),
         ] {
             let error = read("", text).unwrap_err();
             assert!(error.contains(expected), "{text}: {error}");

@@ -4,6 +4,7 @@ mod nodes;
 
 use crate::history::links::{self, LinkState, Links};
 use crate::model::act::Matcher;
+use crate::model::capacity::Capacity;
 use crate::model::references::MessageId;
 use crate::model::setup::Network;
 use crate::support::clock::Clock;
@@ -32,13 +33,15 @@ pub struct Snapshot {
     pub position: u64,
     /// The settings in force.
     pub config: Config,
+    /// The capacity in force.
+    pub capacity: Capacity,
     /// The nodes, by [`NodeId`].
     pub nodes: Nodes,
     /// Whether the run is over here: it is quiet, or has come to its end.
     pub over: bool,
     /// The newest membership plan that any node follows: the ring in use, and the pending change.
     pub plan: Arc<Plan>,
-    /// The messages that are in flight, held, or waiting at a paused node, in the order of sending.
+    /// The messages that are in flight, held, or waiting at a paused or busy node, in the order of sending.
     pub under_way: Vec<MessageId>,
     /// The network settings in force.
     pub network: Network,
@@ -69,6 +72,8 @@ pub struct NodeSnapshot {
     pub slow: u32,
     /// The number of messages and requests that wait for it to be resumed.
     pub waiting: u32,
+    /// The work in its queue, the next unit first.
+    pub queue: Vec<Work>,
     /// The actor it mints dots as; while it is down, the last one.
     pub actor: Actor,
     /// How many dots it has minted as this actor.
@@ -94,6 +99,15 @@ pub struct NodeSnapshot {
     /// Its Merkle tree for each peer that it shares keys with; a missing tree is empty. `None` while it keeps no trees: when it
     /// is down and, without anti-entropy, until an exchange is requested.
     pub trees: Option<BTreeMap<NodeId, Tree>>,
+}
+
+/// A unit of work in a node's queue.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Work {
+    /// A message from another node.
+    Message(MessageId),
+    /// A client's request.
+    Request(RequestId),
 }
 
 /// A running node's in-memory view of the other nodes.

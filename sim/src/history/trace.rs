@@ -7,7 +7,9 @@ mod failure;
 mod hint;
 mod message;
 mod op;
+mod overload;
 mod until;
+mod work;
 mod write;
 
 use crate::model::references::MessageId;
@@ -16,6 +18,8 @@ pub use failure::Failure;
 pub use hint::{HintFact, HintRecord};
 pub use message::{Fate, Loss, MessageRecord, Travel};
 pub use op::{Op, OpEnd, OpKind, Origin, Stamp};
+pub use overload::Overload;
+pub use work::{Wait, WorkFact, WorkRecord};
 
 use crate::history::causality::WriteId;
 use crate::model::act::{Act, Carried, Operation, OperationKind};
@@ -56,11 +60,11 @@ pub enum What {
     },
     /// A client of a workload sends this request to this node.
     Asked(NodeId, RequestId),
-    /// A node processed a message: on arrival or, if the node was paused then, after it was resumed.
+    /// A node processed a message: on arrival, or after it had waited in a queue or for the end of a pause.
     Delivered(MessageId),
     /// A message arrived at a node that is paused, and waits there.
     Waits(MessageId),
-    /// A resumed node processes a request that arrived while it was paused.
+    /// A node processes a request that has waited in its queue, or for the end of a pause.
     Took(NodeId, RequestId),
     /// A message in flight was lost.
     Lost(MessageId, Loss),
@@ -70,6 +74,12 @@ pub enum What {
     GaveUp(RequestId),
     /// A resumed node discards a request that has waited for longer than the timeout.
     Expired(NodeId, RequestId),
+    /// A message joins the queue of a node that is busy.
+    Queued(MessageId),
+    /// A client's request joins the queue of a node that is busy.
+    RequestQueued(NodeId, RequestId),
+    /// A node whose queue is full refuses a client's request.
+    RequestShed(NodeId, RequestId),
 }
 
 impl Event {
@@ -119,6 +129,7 @@ pub struct Trace {
     /// By the position after an action, the node that reported each of its event's `notes`.
     acted: BTreeMap<u64, Vec<NodeId>>,
     lost: Growing<MessageId>,
+    work: Growing<WorkRecord>,
     acts: Vec<u64>,
 }
 

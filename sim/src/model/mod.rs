@@ -3,6 +3,7 @@
 
 pub(crate) mod act;
 pub(crate) mod assumed;
+pub(crate) mod capacity;
 pub(crate) mod challenge;
 pub(crate) mod claim;
 pub mod labels;

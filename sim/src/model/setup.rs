@@ -1,6 +1,8 @@
 //! The initial state of a run: nodes, ring, settings and network.
 
 use crate::model::act::NetworkChange;
+use crate::model::capacity::Capacity;
+use crate::model::vocabulary::ConfigChange;
 use crate::model::workload::ClientRouting;
 use crate::support::delay::{Delay, Delays};
 use crate::support::names::MAX_NAME;
@@ -41,6 +43,8 @@ pub struct Setup {
     pub sync: Option<Span>,
     /// Which nodes the clients of workloads ask. A file that does not say has [`ClientRouting::default_for`] its datacenters.
     pub client_routing: ClientRouting,
+    /// The capacity that all nodes start with.
+    pub capacity: Capacity,
 }
 
 /// A datacenter. The zones of its nodes are racks in it.
@@ -87,6 +91,18 @@ impl Setup {
     #[must_use]
     pub fn bare() -> Self {
         Self { config: Config::bare(), ..Self::default() }
+    }
+
+    /// Every live setting at its initial value.
+    #[must_use]
+    pub fn live_settings(&self) -> ConfigChange {
+        ConfigChange { capacity: Some(self.capacity), ..ConfigChange::to(&self.config) }
+    }
+
+    /// Changes the initial values of live settings.
+    pub fn set(&mut self, change: &ConfigChange) {
+        self.config = change.apply(&self.config);
+        self.capacity = change.capacity.unwrap_or(self.capacity);
     }
 
     /// The most nodes of a cluster.
@@ -278,6 +294,7 @@ impl Default for Setup {
             between: None,
             sync: None,
             client_routing: ClientRouting::Any,
+            capacity: Capacity::Unlimited,
         }
     }
 }

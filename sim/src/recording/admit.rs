@@ -21,6 +21,10 @@ impl Recording {
         {
             return Err("the replicas per datacenter cannot change while the cluster runs".to_owned());
         }
+        if let Act::Set(change) = act {
+            let capacity = change.capacity.unwrap_or(self.trace().capacity_at(self.setup(), position));
+            capacity.check(change.apply(&self.trace().config_at(self.setup(), position)).timeout)?;
+        }
         if let Act::Workload(load) = act {
             return load.check().map_err(|(name, why)| format!("\"{name}\": {why}"));
         }

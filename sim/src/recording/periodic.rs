@@ -49,13 +49,15 @@ impl Routine {
             What::Woke(_, Wake::AntiEntropy) => Some(Self::AntiEntropy),
             What::Woke(_, Wake::Handoff(_)) => Some(Self::HintRetries),
             What::Woke(_, Wake::Collection) => Some(Self::CollectionRetries),
-            What::Delivered(id) | What::Waits(id) | What::Lost(id, _) => {
+            What::Delivered(id) | What::Waits(id) | What::Queued(id) | What::Lost(id, _) => {
                 Self::sending(trace.message(*id).envelope.message.kind())
             }
             What::Woke(..)
             | What::Act { .. }
             | What::Asked(..)
             | What::Took(..)
+            | What::RequestQueued(..)
+            | What::RequestShed(..)
             | What::GaveUp(_)
             | What::Expired(..) => None,
         }

@@ -291,6 +291,7 @@ fn checkpoints_of_a_crowded_world_are_few_and_lead_to_the_same_places() {
 
 mod as_steps;
 mod branches;
+mod capacity;
 mod checkpoints;
 mod clients;
 mod faults;

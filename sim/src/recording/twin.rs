@@ -19,7 +19,6 @@ use crate::history::trace::{Event, MessageRecord, Op, What};
 use crate::model::act::{Act, Operation};
 use crate::model::references::MessageId;
 use crate::model::scenario::{Scenario, ScenarioFile, When};
-use crate::model::setup::Setup;
 use crate::support::slices::{EVENTS_PER_SLICE, at_once, end_of_slice};
 use ringside_core::{Change, Note, Time};
 use std::fmt;
@@ -249,8 +248,8 @@ impl Twin {
     }
 
     fn restarted(original: &Recording, file: &ScenarioFile, versus: &Versus, max_events: u64) -> Self {
-        let setup = versus.restarts_from().unwrap_or(file.setup());
-        let setup = Setup { config: versus.change().apply(&setup.config), ..setup.clone() };
+        let mut setup = versus.restarts_from().unwrap_or(file.setup()).clone();
+        setup.set(versus.change());
         // `about` says what an import has assumed, which holds for this run too.
         let Scenario { title, about, data, filler, expectations, .. } = file.scenario().clone();
         let stepless = ScenarioFile::from(Scenario {

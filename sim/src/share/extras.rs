@@ -8,6 +8,7 @@ use super::code::{Code, Reader, fields, variants};
 use super::limits::UNFIT_CHALLENGE;
 use super::settings::{later_fixed, set_fixed};
 use crate::format::schema::VIEWS;
+use crate::model::capacity::Capacity;
 use crate::model::challenge::{Challenge, Choice, Design, Need, Tunable};
 use crate::model::lesson::{Lesson, Stop};
 use crate::model::limits::{check_key, check_value};
@@ -50,6 +51,7 @@ enum Extra {
     LocalClients,
     /// A fixed setting that has no place of its own: its key, and its value as a file writes it.
     Setting(String, String),
+    Capacity(u32),
 }
 
 /// A part of a [`Look`].
@@ -86,6 +88,7 @@ variants! {
         17 => LessonTune(list),
         18 => LocalClients,
         19 => Setting(key, value),
+        20 => Capacity(units),
     }
     Tunable {
         0 => N,
@@ -181,6 +184,7 @@ impl Extras {
         all.extend(tune.map(|tune| Extra::LessonTune(tune.to_string())));
         all.extend((setup.client_routing == ClientRouting::Local).then_some(Extra::LocalClients));
         all.extend(later_fixed(setup).map(|(key, value)| Extra::Setting(key.to_owned(), value)));
+        all.extend(setup.capacity.limit().map(Extra::Capacity));
         Self(all)
     }
 
@@ -245,6 +249,7 @@ impl Extra {
             Self::CoordinatorHoldsHints => setup.config.hint_holder = HintHolder::Coordinator,
             Self::LocalClients => setup.client_routing = ClientRouting::Local,
             Self::Setting(key, value) => set_fixed(&key, &value, setup)?,
+            Self::Capacity(units) => setup.capacity = Capacity::of(units),
             Self::Look(addition) => scenario.look.add(addition)?,
             Self::Challenge(challenge) => scenario.challenge = Some(challenge),
             Self::Takeaway(text) => lesson.as_mut().ok_or(NO_LESSON)?.takeaways.push(text),

@@ -179,7 +179,8 @@ fn check_setup(setup: &Setup) -> Result<(), Damaged> {
     setup.config.validate().map_err(|error| Damaged(error.to_string()))?;
     within(setup.sync != Some(Span::ZERO), "\"sync\" must be more than 0")?;
     within(setup.sync.is_none_or(|sync| sync <= MAX_SETTING), "\"sync\" is longer than 365d")?;
-    check_settings(&ConfigChange::to(&setup.config))?;
+    check_settings(&setup.live_settings())?;
+    setup.capacity.check(setup.config.timeout).map_err(Damaged)?;
     let Delays { write, ack, read, reply, other } = setup.network.delay;
     [write, ack, read, reply, other].iter().try_for_each(check_delay)?;
     check_ratio(setup.network.loss)?;

@@ -103,6 +103,7 @@ impl World {
     /// Settings change for all nodes at once.
     fn set(&mut self, change: &ConfigChange, draft: &mut Draft<'_>) {
         self.config = change.apply(&self.config);
+        self.capacity = change.capacity.unwrap_or(self.capacity);
         let config = self.config.clone();
         for node in self.scenario.setup.nodes() {
             self.handle(node, Input::Configured(config.clone()), draft);
@@ -190,8 +191,9 @@ impl World {
         self.send_admin(claimant.unwrap_or(id), Admin::GiveUp(id), draft);
     }
 
-    /// Stops a node. Messages that waited for it while it was paused are lost.
+    /// Stops a node. Messages that waited for it, in its queue or while it was paused, are lost.
     fn crash(&mut self, id: NodeId, draft: &mut Draft<'_>) {
+        self.cancel_turn(id);
         let sync = self.scenario.setup.sync;
         let mut waiting =
             Arc::make_mut(&mut self.hosts[id.index()]).crash(self.now, sync, &mut self.wakes, id);

@@ -22,6 +22,8 @@ pub(crate) struct Clients {
     nothing: Arc<Writes>,
     /// Whether keys were preloaded. If not, the lookup of a preloaded session is skipped.
     has_data: bool,
+    /// Whether each request so far is a put or a delete, by its number.
+    writes: Growing<bool>,
     waiting: BTreeMap<RequestId, Waiting>,
     deadlines: BTreeSet<(Time, RequestId)>,
 }
@@ -106,6 +108,7 @@ impl Clients {
     /// The client begins to wait, for at most `patience`.
     pub(crate) fn wait(&mut self, request: RequestId, operation: &Arc<Operation>, now: Time, patience: Span) {
         let (operation, deadline) = (Arc::clone(operation), now + patience);
+        self.writes.push(operation.kind.is_write());
         self.waiting.insert(request, Waiting { operation, patience, deadline });
         self.deadlines.insert((deadline, request));
     }
@@ -115,6 +118,11 @@ impl Clients {
         let waiting = self.waiting.remove(&request)?;
         self.deadlines.remove(&(waiting.deadline, request));
         Some(waiting)
+    }
+
+    /// Whether a request, pending or not, is a put or a delete.
+    pub(crate) fn is_write(&self, request: RequestId) -> bool {
+        self.writes.get(request.0) == Some(&true)
     }
 
     pub(crate) fn waits_for(&self, request: RequestId) -> bool {

@@ -16,7 +16,7 @@ const LONGEST: Span = Span::from_secs(3_600);
 
 impl World {
     /// A message arrives, unless its link is cut or its receiver is down. At a paused receiver it waits. Any other
-    /// receiver discards it if it has expired.
+    /// receiver discards it if it has expired, and queues or sheds it if it is busy.
     pub(super) fn arrive(
         &mut self,
         id: MessageId,
@@ -33,6 +33,10 @@ impl World {
         let lost = lost.filter(|loss| *loss != Loss::Corrupted).or(cut).or(down).or(noticed);
         let lost = lost.or_else(|| (!host.paused && self.has_expired(&packet)).then_some(Loss::Expired));
         let waits = lost.is_none() && host.paused;
+        let is_work = lost.is_none() && !waits && self.is_work(&packet.envelope.message);
+        if is_work && self.is_busy(to) {
+            return self.queue_or_shed(to, Waiting::Message(id, packet), log);
+        }
         let what = match lost {
             // An unrecorded message has no id to refer to, so its arrival is logged as a plain wake-up of the receiver.
             _ if id == UNRECORDED => What::Woke(to, Wake::Gossip),
@@ -41,6 +45,9 @@ impl World {
             None => What::Delivered(id),
         };
         let mut draft = Draft::new(self.now, what, log);
+        if is_work {
+            self.begin_work(to, draft.log.as_deref_mut());
+        }
         if waits {
             Arc::make_mut(&mut self.hosts[to.index()]).inbox.push(Waiting::Message(id, packet));
         } else {

@@ -1,5 +1,6 @@
 //! Discards the work for a request that has outlived its timeout, as Cassandra drops mutations and reads.
 
+use super::host::Waiting;
 use super::{Packet, World};
 use ringside_core::{Kind, Time};
 
@@ -13,8 +14,16 @@ impl World {
             )
     }
 
+    /// As [`World::has_expired`], for a message or a client's request that has waited.
+    pub(super) fn has_unit_expired(&self, unit: &Waiting) -> bool {
+        match unit {
+            Waiting::Message(_, packet) => self.has_expired(packet),
+            Waiting::Asked(_, sent) => self.is_too_old(*sent),
+        }
+    }
+
     /// Whether a request that was sent at this time has expired.
-    pub(super) fn is_too_old(&self, sent: Time) -> bool {
+    fn is_too_old(&self, sent: Time) -> bool {
         self.scenario.setup.requests_expire() && self.now.since(sent) > self.config.timeout
     }
 }

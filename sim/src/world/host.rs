@@ -5,12 +5,13 @@
 //! next input, or the crash, finds out whether a sync has passed.
 
 use super::Packet;
+use super::work::WorkQueue;
 use crate::history::snapshot::{Coordinating, Mind, NodeSnapshot, NodeState, is_evicted};
 use crate::model::references::MessageId;
 use crate::model::setup::Setup;
 use crate::support::clock::Clock;
 use ringside_core::node::outbox::Request;
-use ringside_core::{Actor, Config, Disk, Founders, Node, NodeId, Plan, Span, Start, Status, Time};
+use ringside_core::{Actor, Config, Disk, Founders, Message, Node, NodeId, Plan, Span, Start, Status, Time};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -29,6 +30,7 @@ pub(crate) struct Host {
     pub(crate) paused: bool,
     /// The messages and requests that have reached it while it was paused, in order.
     pub(super) inbox: Vec<Waiting>,
+    pub(super) work: WorkQueue,
     pub(crate) clock: Clock,
     pub(crate) actor: Actor,
     pub(crate) minted: u64,
@@ -39,12 +41,21 @@ pub(crate) struct Host {
     pub(crate) is_retired: bool,
 }
 
-/// Something that waits for a node to be resumed.
+/// Something that waits for a node to be resumed, or to become free.
 #[derive(Clone, Debug)]
 pub(super) enum Waiting {
     Message(MessageId, Packet),
     /// A client's request, and when it was sent.
     Asked(Request, Time),
+}
+
+impl Waiting {
+    pub(super) const fn message(&self) -> Option<&Message> {
+        match self {
+            Self::Message(_, packet) => Some(&packet.envelope.message),
+            Self::Asked(..) => None,
+        }
+    }
 }
 
 impl Host {
@@ -60,6 +71,7 @@ impl Host {
             synced: 0,
             paused: false,
             inbox,
+            work: WorkQueue::default(),
             clock,
             actor,
             minted: 0,
@@ -122,7 +134,7 @@ impl Host {
     }
 
     /// Stops the node. Durable state stays on the disk; requests and timers are gone. Returns what had waited for the
-    /// node while it was paused.
+    /// node, in its queue or while it was paused.
     pub(super) fn crash(
         &mut self,
         now: Time,
@@ -136,7 +148,7 @@ impl Host {
             wakes.remove(&(at, id));
         }
         self.paused = false;
-        std::mem::take(&mut self.inbox)
+        self.work.clear().chain(std::mem::take(&mut self.inbox)).collect()
     }
 
     /// What a crash at this moment would leave.
@@ -191,6 +203,7 @@ impl Host {
             slow: 1,
             drift: self.clock.rate(),
             waiting: u32::try_from(self.inbox.len()).unwrap_or(u32::MAX),
+            queue: self.work.snapshot(),
             actor: self.actor,
             minted: self.minted,
             store: self.disk().keys.clone(),

@@ -14,6 +14,7 @@ impl World {
     /// Pauses a node: it does nothing until it is resumed.
     pub(super) fn pause(&mut self, id: NodeId) {
         let waiting = self.not_taken_yet(id);
+        self.cancel_turn(id);
         let host = Arc::make_mut(&mut self.hosts[id.index()]);
         host.paused = host.node.is_some();
         host.inbox.extend(waiting);
@@ -27,12 +28,14 @@ impl World {
         if !std::mem::take(&mut host.paused) {
             return;
         }
-        for waiting in std::mem::take(&mut host.inbox) {
+        let backlog = std::mem::take(&mut host.inbox);
+        host.plan(&mut self.wakes, id, self.now);
+        self.schedule_turn(id);
+        for waiting in backlog {
             self.sequence += 1;
             self.queue.insert(self.now, Rank::Message, self.sequence, Due::Waited(id, waiting));
         }
-        host.plan(&mut self.wakes, id, self.now);
-        if host.node.as_ref().is_some_and(|node| !node.is_configured(&self.config)) {
+        if self.node(id).is_some_and(|node| !node.is_configured(&self.config)) {
             self.handle(id, Input::Configured(self.config.clone()), draft);
         }
     }
@@ -44,16 +47,31 @@ impl World {
         waits.into_iter().filter_map(what).collect()
     }
 
-    /// Hands a resumed node one message or request that arrived while it was paused, unless that has expired.
-    pub(super) fn take(&mut self, id: NodeId, waiting: Waiting, log: Option<&mut Trace>) {
+    /// Offers a running node a message or request that it could not take on arrival. Work goes into its queue if it is busy.
+    pub(super) fn take(&mut self, id: NodeId, waiting: Waiting, mut log: Option<&mut Trace>) {
+        let is_work = !self.has_unit_expired(&waiting)
+            && match &waiting {
+                Waiting::Message(_, packet) => self.is_work(&packet.envelope.message),
+                Waiting::Asked(request, _) => self.is_work_at(id, &request.key),
+            };
+        if is_work && self.is_busy(id) {
+            return self.queue_or_shed(id, waiting, log);
+        }
+        if is_work {
+            self.begin_work(id, log.as_deref_mut());
+        }
+        self.process(id, waiting, log);
+    }
+
+    /// Hands a node one message or request that has waited, unless that has expired.
+    pub(super) fn process(&mut self, id: NodeId, waiting: Waiting, log: Option<&mut Trace>) {
+        let has_expired = self.has_unit_expired(&waiting);
         let (what, input) = match waiting {
-            Waiting::Message(message, packet) if self.has_expired(&packet) => {
-                (What::Lost(message, Loss::Expired), None)
-            }
+            Waiting::Message(message, _) if has_expired => (What::Lost(message, Loss::Expired), None),
             Waiting::Message(message, packet) => {
                 (What::Delivered(message), Some(Input::Delivered(packet.envelope)))
             }
-            Waiting::Asked(request, sent) if self.is_too_old(sent) => (What::Expired(id, request.id), None),
+            Waiting::Asked(request, _) if has_expired => (What::Expired(id, request.id), None),
             Waiting::Asked(request, _) => (What::Took(id, request.id), Some(Input::Asked(request))),
         };
         let mut draft = Draft::new(self.now, what, log);

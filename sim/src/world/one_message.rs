@@ -59,7 +59,12 @@ impl World {
         held.or_else(|| {
             self.queue.iter().find_map(|due| match due {
                 Due::Arrival(one, packet, _) if *one == id => Some(packet),
-                Due::Arrival(..) | Due::Step(_) | Due::Load(_) | Due::SecondPass(_) | Due::Waited(..) => None,
+                Due::Arrival(..)
+                | Due::Step(_)
+                | Due::Load(_)
+                | Due::SecondPass(_)
+                | Due::Waited(..)
+                | Due::Turn(_) => None,
             })
         })
     }

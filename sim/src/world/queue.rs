@@ -17,8 +17,10 @@ pub(super) enum Due {
     /// The next request of the workload with this index among the workloads of the [`super::World`].
     Load(u32),
     Arrival(MessageId, Packet, Option<Loss>),
-    /// A message or request that waited while a node was paused.
+    /// A message or request that waited while a node was paused, or a request that has just reached a busy node.
     Waited(NodeId, Waiting),
+    /// This node becomes free for the first unit in its queue of work.
+    Turn(NodeId),
     /// The second pass of this node's repair.
     SecondPass(NodeId),
 }
@@ -26,7 +28,7 @@ pub(super) enum Due {
 /// The order of events at the same time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Rank {
-    /// A manually delivered message or the second pass of a repair, which come first.
+    /// A manually delivered message, the second pass of a repair, or a request at a busy node. These come first.
     Manual,
     Step,
     Load,

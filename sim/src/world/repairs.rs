@@ -62,13 +62,15 @@ impl World {
             .queue
             .iter()
             .filter_map(|due| if let Due::Waited(_, waiting) = due { Some(waiting) } else { None });
-        let waiting =
-            self.hosts.iter().flat_map(|host| &host.inbox).chain(resumed).filter_map(
-                |waiting| match waiting {
-                    Waiting::Message(_, packet) => Some(packet),
-                    Waiting::Asked(..) => None,
-                },
-            );
+        let waiting = self
+            .hosts
+            .iter()
+            .flat_map(|host| host.inbox.iter().chain(host.work.iter()))
+            .chain(resumed)
+            .filter_map(|waiting| match waiting {
+                Waiting::Message(_, packet) => Some(packet),
+                Waiting::Asked(..) => None,
+            });
         let delayed = self.held.iter().map(|held| &held.packet).chain(waiting);
         self.in_flight().chain(delayed.map(|packet| &packet.envelope.message)).any(
             |message| matches!(message, Message::Merkle { exchange, .. } if exchange.asked && exchange.by == actor),

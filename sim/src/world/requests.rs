@@ -8,7 +8,7 @@ use crate::model::references::OpOutcome;
 use crate::model::workload::{self, Workload};
 use crate::world::load::Load;
 use ringside_core::node::outbox::{Answer, Ask, Request};
-use ringside_core::{Input, RequestId};
+use ringside_core::{Input, NodeId, RequestId};
 use std::sync::Arc;
 
 impl World {
@@ -46,11 +46,24 @@ impl World {
             if host.paused {
                 return host.inbox.push(Waiting::Asked(request, self.now));
             }
-            self.handle(operation.via, Input::Asked(request), draft);
+            self.offer(operation.via, request, draft);
         } else if let Some(waiting) = self.clients.stop(id) {
             draft.end(id, OpOutcome::Failed, None, &[], Some(Failure::NodeDown), self.position + 1);
             self.ended(waiting.operation, draft);
         }
+    }
+
+    /// Hands a running node a request that has just been sent. If the node is too busy for it, the next event queues or sheds it.
+    fn offer(&mut self, id: NodeId, request: Request, draft: &mut Draft<'_>) {
+        if self.is_work_at(id, &request.key) {
+            if self.is_busy(id) {
+                self.sequence += 1;
+                let due = Due::Waited(id, Waiting::Asked(request, self.now));
+                return self.queue.insert(self.now, Rank::Manual, self.sequence, due);
+            }
+            self.begin_work(id, draft.log.as_deref_mut());
+        }
+        self.handle(id, Input::Asked(request), draft);
     }
 
     /// Starts a workload. Those of the scenario are numbered in file order, followed by the manual ones.

@@ -54,6 +54,7 @@ impl World {
             at: self.now,
             position: self.position,
             config: self.config.clone(),
+            capacity: self.capacity,
             nodes: last.iter().map(|(_, node)| Arc::clone(node)).collect(),
             over: self.quiet(),
             plan: Arc::clone(plan),
@@ -74,9 +75,10 @@ impl World {
         let queued = self.queue.iter().filter_map(|due| match due {
             Due::Arrival(id, ..) => Some(*id),
             Due::Waited(_, message) => waiting(message),
-            Due::Step(_) | Due::Load(_) | Due::SecondPass(_) => None,
+            Due::Turn(_) | Due::Step(_) | Due::Load(_) | Due::SecondPass(_) => None,
         });
-        let inboxes = self.hosts.iter().flat_map(|host| host.inbox.iter().filter_map(waiting));
+        let inboxes =
+            self.hosts.iter().flat_map(|host| host.inbox.iter().chain(host.work.iter()).filter_map(waiting));
         let mut all: Vec<MessageId> =
             queued.chain(inboxes).chain(self.held.iter().map(|held| held.id)).collect();
         by_number(&mut all, |id| u64::from(id.0));

@@ -241,7 +241,7 @@ fn check_view(shown: StageView, run: &Recording, spot: Spot, file: &str) {
             }
             let told = shown.describe(scene);
             assert!(told.iter().any(|sentence| sentence.starts_with("Served")), "{told:?}");
-            let begins = ["Served", "Load", "The hot key", "For ", "Failed"];
+            let begins = ["Served", "No capacity", "The hot key", "For ", "Failed"];
             for sentence in told.iter().filter(|it| begins.iter().any(|words| it.starts_with(words))) {
                 let verdict =
                     RULES.iter().find_map(|(pattern, rule)| rule(&subject, &parts(pattern, sentence)?));
@@ -316,7 +316,6 @@ fn a_hot_key_is_named_at_any_size_and_no_other_key_is() {
             let named: Vec<&str> =
                 texts.split(' ').filter(|word| word.starts_with("key") && word.len() > 4).collect();
             assert_eq!(named, ["key1:"], "{texts}");
-            assert!(texts.contains("load slows no node"), "{texts}");
             assert_eq!(texts.contains("busiest") && texts.contains("idlest"), nodes > 6, "{texts}");
         }
     }
@@ -375,13 +374,13 @@ fn a_callout_finds_any_key_of_a_workload() {
 }
 
 #[test]
-fn even_traffic_has_no_hot_key_and_no_remark_on_its_loads() {
+fn even_traffic_has_no_hot_key() {
     for (seed, keys) in (0..6).zip([2, 3, 100].into_iter().cycle()) {
         let file = format!(
             "seed = {seed}\ncluster.n = 5\nstep = [{{ workload = {{ rate = 40, for = '2s', keys = {keys} }} }}]"
         );
         let texts = figure("", &file, "760");
-        assert!(!texts.contains("key1") && !texts.contains("load slows"), "{texts}");
+        assert!(!texts.contains("key1"), "{texts}");
         assert_eq!(texts.matches("100 %").count(), 5, "{texts}");
     }
 }

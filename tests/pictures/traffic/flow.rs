@@ -68,15 +68,14 @@ fn story(rate: u32, lasts: &str, steps: &str) -> String {
 }
 
 #[test]
-fn the_ring_is_busy_but_legible_at_any_rate_and_says_how() {
+fn the_ring_is_busy_but_legible_at_any_rate_and_explains_its_dots() {
     for (rate, lasts, millis) in
         [(20, "8s", 4_000), (200, "8s", 4_000), (60, "40s", 20_000), (5_000, "400ms", 300)]
     {
         let frame = Frame::at(&run(&story(rate, lasts, "")), millis);
         let dots = frame.dots().len();
         assert!((12..=110).contains(&dots), "{dots} dots at {rate} a second");
-        assert!(frame.legend.contains("slower than life"), "{}", frame.legend);
-        assert_eq!(frame.legend.contains("1 in "), rate > 20, "{}", frame.legend);
+        assert!(frame.legend.contains("write") && frame.legend.contains("read"), "{}", frame.legend);
     }
 }
 

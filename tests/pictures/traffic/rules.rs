@@ -100,11 +100,8 @@ pub(crate) const RULES: &[Rule] = &[
         };
         Some(loads.split(", ").all(is_right))
     }),
-    // The simulator has no queues: a node handles each input at once.
-    ("Load slows no node in this model.", |s, _| {
-        Some(s.reading.run.load_period(s.reading.now.position).is_some())
-    }),
-    ("The hot key {} has {} of those requests.", |s, said| {
+    ("No capacity is set, so load slows no node.", |s, _| Some(s.reading.now.capacity.limit().is_none())),
+    ("The hot key {} has {} of the requests.", |s, said| {
         let covered = covered(s);
         let count = |key: &str| covered.requests().filter(|op| op.key.as_str() == key).count();
         let most = count(said[0]);

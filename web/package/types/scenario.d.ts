@@ -47,6 +47,8 @@ export interface LiveSettings {
   clock_limit: number;
   pending_acks: "extra" | "count";
   stream_from: "giver" | "any";
+  /** The reads and writes that a node can do in a second. */
+  capacity?: number | "none";
 }
 
 /** The keys of `[cluster]`. */

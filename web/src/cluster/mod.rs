@@ -324,7 +324,8 @@ impl Cluster {
 
     /// The settings in force, by the keys of `[cluster]`.
     pub(crate) fn config(&self) -> Map<String, Json> {
-        ringside_report::settings(self.session.recording().file(), &self.session.snapshot().config)
+        let now = self.session.snapshot();
+        ringside_report::settings(self.session.recording().file(), &now.config, now.capacity)
     }
 
     /// Changes settings from here on. Settings that are in force already are ignored.

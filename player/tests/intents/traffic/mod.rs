@@ -4,6 +4,7 @@ mod captions;
 mod close_ups;
 mod generated;
 mod moves;
+mod overload;
 mod rules;
 mod scope;
 

@@ -59,6 +59,7 @@ pub(super) fn explains_counts(measure: Measure, counts: [usize; 2], guarantees: 
         Measure::OverwrittenKeys => versions_differ || has_alone(|it| it.has_overlapping_writes),
         Measure::DiscardedWrites | Measure::SiblingGets => versions_differ,
         Measure::Harm(TrafficHarm::Failures | TrafficHarm::Unanswered | TrafficHarm::StaleCopies)
+        | Measure::BusiestNode
         | Measure::Latency(..)
         | Measure::Property(_) => false,
     };

@@ -10,7 +10,8 @@ pub(super) use chance::exceeds_chance;
 pub(super) use table::Table;
 
 use super::Extent;
-use crate::facts::load::counted_since;
+use crate::facts::busy::Busy;
+use crate::facts::load::{Schedule, counted_since};
 use crate::facts::series::{RequestKind, take_samples};
 use crate::facts::totals::{MEDIAN, TAIL, Totals, TrafficHarm};
 use crate::narration::text;
@@ -52,6 +53,7 @@ pub(super) enum Measure {
     OverwrittenKeys,
     DiscardedWrites,
     SiblingGets,
+    BusiestNode,
     /// A percentile, in thousandths, of the requests that succeeded.
     Latency(RequestKind, u32),
     Property(Claim),
@@ -62,7 +64,19 @@ pub(super) enum Cell {
     Count(usize),
     /// `None` if no request has succeeded.
     Latency(Option<Span>),
+    Load(Load),
     Property(Standing),
+}
+
+/// The load of the busiest node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Load {
+    /// The nodes have no capacity.
+    Unlimited,
+    /// The share of the workload's time for which it worked, in per cent.
+    Busy(u64),
+    /// Some node was overloaded at some time.
+    Overloaded,
 }
 
 /// One side of a comparison, simulated to its end.
@@ -95,6 +109,7 @@ impl Scoreboard {
             rows.push(Row { measure, cells: counts.map(Cell::Count), is_within_chance });
         }
         rows.extend(properties::rows(sides, &rows).await);
+        rows.extend(busiest_nodes(sides));
         rows.extend(RequestKind::ALL.into_iter().flat_map(|kind| latencies(&totals, kind)));
         let has_other_tokens = sides[0].run.ring().tokens() != sides[1].run.ring().tokens();
         let is_lucky = |side: &usize| {
@@ -118,7 +133,7 @@ impl Scoreboard {
             Measure::Harm(harm) => harm != TrafficHarm::StaleCopies,
             Measure::OverwrittenKeys | Measure::DiscardedWrites => true,
             Measure::Property(_) => row.cells.contains(&Cell::Property(Standing::Violated)),
-            Measure::SiblingGets | Measure::Latency(..) => false,
+            Measure::SiblingGets | Measure::BusiestNode | Measure::Latency(..) => false,
         };
         self.rows.iter().filter(is_outcome).any(|row| row.cells[0] != row.cells[1] && !row.is_within_chance)
     }
@@ -162,6 +177,30 @@ fn counts(totals: &[Totals; 2], versions_differ: bool) -> impl Iterator<Item = (
     ];
     let are_compared = versions_differ || (discarded[0] == 0) != (discarded[1] == 0);
     harms.into_iter().chain(of_versions.into_iter().filter(move |_| are_compared))
+}
+
+/// The row of the busiest nodes; `None` unless a side has a capacity.
+fn busiest_nodes(sides: [Outcome<'_>; 2]) -> Option<Row> {
+    /// Two loads that are this near each other, in per cent, may differ by chance.
+    const CHANCE: u64 = 2;
+    let loads = sides.map(|Outcome { run, counted, .. }| {
+        let since = counted_since(run, counted.position);
+        let has_worked = run.trace().work_between(since, counted.position).iter().next().is_some();
+        let schedule = Schedule::between(run.trace(), since, counted.position).filter(|_| has_worked);
+        let loads = schedule
+            .map(|it| Busy::during(run, it.times().start..it.times().end.min(counted.at), counted.position));
+        match loads.and_then(|loads| Busy::busiest(&loads)) {
+            None => Load::Unlimited,
+            Some(busiest) if busiest.is_overloaded => Load::Overloaded,
+            Some(busiest) => Load::Busy(busiest.percent),
+        }
+    });
+    let is_within_chance = matches!(loads, [Load::Busy(left), Load::Busy(right)] if (1..=CHANCE).contains(&left.abs_diff(right)));
+    (loads != [Load::Unlimited; 2]).then(|| Row {
+        measure: Measure::BusiestNode,
+        cells: loads.map(Cell::Load),
+        is_within_chance,
+    })
 }
 
 /// The rows of one kind of request. Beside the medians, the tails get a row only if they differ by more than chance.

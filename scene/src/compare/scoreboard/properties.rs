@@ -70,7 +70,7 @@ fn says_the_same(row: &Row, property: Claim) -> bool {
         Measure::Harm(harm) => harm.property() == Some(property),
         Measure::DiscardedWrites => matches!(property, Claim::NoLostWrites | Claim::CausalSiblings),
         Measure::OverwrittenKeys => property == Claim::CausalSiblings,
-        Measure::SiblingGets | Measure::Latency(..) | Measure::Property(_) => false,
+        Measure::SiblingGets | Measure::BusiestNode | Measure::Latency(..) | Measure::Property(_) => false,
     };
     is_of_property && row.cells.contains(&Cell::Count(0))
 }

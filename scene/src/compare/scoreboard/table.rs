@@ -1,7 +1,7 @@
 //! Draws a scoreboard: a column of labels, a column for each side, and notes beneath them.
 
 use super::properties::Standing;
-use super::{Cell, Measure, Row, Scoreboard};
+use super::{Cell, Load, Measure, Row, Scoreboard};
 use crate::Size;
 use crate::draw::label::Label;
 use crate::draw::mark::{Anchor, Ink, Lettering, Mark, Point, Stroke};
@@ -206,6 +206,7 @@ fn is_harm(measure: Measure, cell: Cell) -> bool {
     match cell {
         Cell::Count(count) => count > 0 && measure != Measure::SiblingGets,
         Cell::Property(standing) => standing == Standing::Violated,
+        Cell::Load(load) => load == Load::Overloaded,
         Cell::Latency(_) => false,
     }
 }

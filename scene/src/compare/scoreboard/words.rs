@@ -1,7 +1,7 @@
 //! The labels of a scoreboard, and its text alternative.
 
 use super::properties::Standing;
-use super::{Cell, Measure, Row, Scoreboard};
+use super::{Cell, Load, Measure, Row, Scoreboard};
 use crate::facts::series::RequestKind;
 use crate::facts::totals::{MEDIAN, TrafficHarm};
 use crate::narration::text;
@@ -54,6 +54,7 @@ impl Row {
             Measure::OverwrittenKeys => "Keys that keep only one side’s value",
             Measure::DiscardedWrites => "Concurrent writes discarded",
             Measure::SiblingGets => "Gets that returned siblings",
+            Measure::BusiestNode => "Busiest node",
             Measure::Latency(RequestKind::Puts, MEDIAN) => "Median of successful puts",
             Measure::Latency(RequestKind::Puts, _) => "99 % of successful puts within",
             Measure::Latency(RequestKind::Gets, MEDIAN) => "Median of successful gets",
@@ -71,6 +72,9 @@ impl Row {
             }
             Cell::Count(count) => text::grouped(count),
             Cell::Latency(span) => span.map_or_else(|| word("none"), text::rounded_up),
+            Cell::Load(Load::Unlimited) => word("no limit"),
+            Cell::Load(Load::Busy(percent)) => words.say("{share} busy", &[&format!("{percent} %")]),
+            Cell::Load(Load::Overloaded) => word("overloaded"),
             Cell::Property(Standing::Violated) => word("violated"),
             Cell::Property(Standing::Guaranteed) => word("guaranteed"),
             Cell::Property(Standing::NotViolated) => word("not violated"),

@@ -6,6 +6,7 @@ use crate::View;
 use crate::facts::delivery::{asks_only_needed, discards};
 use crate::facts::probe::is_probe;
 use crate::facts::progress::{Progress, Slot};
+use crate::narration::overload;
 use crate::narration::text;
 use ringside_core::{Ignored, Kind, Message, NodeId, Note, Siblings};
 use ringside_sim::{Event, Loss, MessageRecord, Op};
@@ -261,6 +262,19 @@ pub(super) fn waits(view: &View<'_>, record: &MessageRecord) -> Sentence {
     )
 }
 
+pub(super) fn queued(view: &View<'_>, record: &MessageRecord) -> Sentence {
+    let envelope = &record.envelope;
+    let kind = text::message(view.trace(), &envelope.message);
+    Sentence::new(
+        format!(
+            "The {kind} from {} to {} arrives and waits.",
+            view.name(envelope.from),
+            view.name(envelope.to)
+        ),
+        overload::of_queue(view, envelope.to),
+    )
+}
+
 pub(super) fn lost(view: &View<'_>, record: &MessageRecord, loss: Loss) -> Sentence {
     let envelope = &record.envelope;
     let from = view.name(envelope.from);
@@ -271,6 +285,7 @@ pub(super) fn lost(view: &View<'_>, record: &MessageRecord, loss: Loss) -> Sente
         Loss::Dropped => "It was set to be dropped.".to_owned(),
         Loss::Down => format!("{to} is down."),
         Loss::Corrupted => format!("{to} discarded it: bad checksum."),
+        Loss::Shed => format!("{to} is overloaded: its queue is full, so it sheds work."),
         Loss::Expired => {
             format!("{to} discarded it: it is older than the timeout of {}.", view.snapshot.config.timeout)
         }

@@ -3,7 +3,7 @@
 use super::{Sentence, count, having};
 use crate::View;
 use crate::facts::delivery::{asked_in, is_counted};
-use crate::narration::text;
+use crate::narration::{overload, text};
 use ringside_core::{Envelope, Kind, NodeId, Note, Outcome, Refusal, RequestId};
 use ringside_sim::trace::OpKind;
 use ringside_sim::{Event, NodeState, Op, Operation};
@@ -43,6 +43,7 @@ pub(super) fn asked(
     if event.notes.is_empty() && event.sent.is_empty() {
         let down = match view.state(operation.via) {
             NodeState::Paused => format!("{via} is paused, so the request waits."),
+            _ if view.runs(operation.via) => format!("{via} is busy."),
             NodeState::Up | NodeState::Down | NodeState::Joining | NodeState::Leaving | NodeState::Left => {
                 format!("{via} is down and does not answer.")
             }
@@ -59,7 +60,17 @@ pub(super) fn asked(
     sentence.and(&rest)
 }
 
-/// Narrates how a resumed node processes a request that was queued while it was paused.
+pub(super) fn queued(view: &View<'_>, node: NodeId, request: RequestId) -> Sentence {
+    let Some(op) = view.trace().op(request) else { return Sentence::default() };
+    Sentence::new(format!("{} queues {}.", view.name(node), named(op)), overload::of_queue(view, node))
+}
+
+pub(super) fn shed(view: &View<'_>, node: NodeId, request: RequestId) -> Sentence {
+    let Some(op) = view.trace().op(request) else { return Sentence::default() };
+    Sentence::new(format!("{} sheds {}.", view.name(node), named(op)), "It is overloaded: its queue is full.")
+}
+
+/// Narrates how a node processes a request that has waited for it.
 pub(super) fn took(view: &View<'_>, event: &Event, node: NodeId, request: RequestId) -> Sentence {
     let Some(op) = view.trace().op(request) else { return Sentence::default() };
     let lead = format!("{} processes {}, which was queued.", view.name(node), named(op));

@@ -16,11 +16,10 @@ pub(super) fn set(change: &ConfigChange) -> Sentence {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use ringside_core::Config;
 
     #[test]
     fn every_setting_that_may_change_is_named() {
-        let all = ConfigChange::to(&Config::default());
+        let all = ringside_sim::Setup::default().live_settings();
         let mut sentences: Vec<String> =
             SETTINGS.iter().map(|setting| set(&setting.only(&all)).lead).collect();
         assert!(sentences.iter().all(|lead| lead.len() > "The settings change: .".len()), "{sentences:#?}");

@@ -2,6 +2,7 @@
 
 use super::{aside, at, chain, held_since, missed};
 use crate::View;
+use crate::facts::busy::is_queued;
 use crate::facts::client::has_expired;
 use crate::facts::delivery::{discards, has_stored};
 use crate::facts::probe::probed;
@@ -10,6 +11,7 @@ use crate::facts::writes::made;
 use crate::narration::{text, wording};
 use ringside_core::{Kind, Level, NodeId, Note, Siblings, Versions, Wake};
 use ringside_sim::Failure;
+use ringside_sim::snapshot::Work;
 use ringside_sim::trace::OpKind;
 use ringside_sim::vocabulary::level_name;
 use ringside_sim::{MessageRecord, NodeState, Op, OpEnd, OpOutcome, What, plural};
@@ -347,6 +349,11 @@ pub(super) fn state(view: &View<'_>, record: &MessageRecord, position: u64) -> S
             let since = since.map_or_else(String::new, |since| aside(view, since));
             format!("{what} was held back{since}")
         }
+        None if record.travel.is_some_and(|way| way.due < view.trace().time_of(position))
+            && view.runs(record.envelope.to) =>
+        {
+            format!("{what} was waiting for {to}")
+        }
         None => format!("{what} was still in flight"),
     }
 }
@@ -385,6 +392,13 @@ fn without_coordinator(view: &View<'_>, op: &Op) -> Vec<String> {
                 Some(crash) => {
                     sentences.push(at(view, crash));
                     sentences.push(format!("{via} was down, so the request had no coordinator."));
+                }
+                None if op.end_by(view.position).is_some() && op.failure() == Some(Failure::Overloaded) => {
+                    sentences
+                        .push(format!("{via} was overloaded: its queue was full, so it shed the request."));
+                }
+                None if is_queued(view, op.via, Work::Request(op.request)) => {
+                    sentences.push(format!("The request waits in the queue of {via}."));
                 }
                 None if view.state(op.via) == NodeState::Paused => {
                     sentences.push(format!("{via} is paused, so the request waits."));

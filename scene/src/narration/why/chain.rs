@@ -4,6 +4,7 @@
 use super::{aside, at, held_since, latest_action};
 use crate::View;
 use crate::facts::is_manual;
+use crate::narration::overload;
 use crate::narration::text;
 use ringside_core::node::hints::HintWindow;
 use ringside_core::{NodeId, RequestId, Wake};
@@ -47,7 +48,10 @@ fn origin(view: &View<'_>, position: u64, what: &What) -> &'static str {
 fn cause_of(view: &View<'_>, position: u64, sentences: &mut Vec<String>) -> Option<u64> {
     let event = view.trace().event(position)?;
     match &event.what {
-        What::Delivered(id) | What::Waits(id) => {
+        What::Delivered(id) | What::Waits(id) | What::Queued(id) => {
+            let kind = text::message(view.trace(), &view.trace().message(*id).envelope.message);
+            let waits = Vec::from_iter(view.trace().wait_before(position));
+            sentences.extend(overload::of_waits(view, kind, &waits));
             sentences.extend(delay(view, *id, position));
             Some(view.trace().message(*id).sent_at)
         }
@@ -57,9 +61,12 @@ fn cause_of(view: &View<'_>, position: u64, sentences: &mut Vec<String>) -> Opti
             Some(record.sent_at)
         }
         What::Took(node, request) | What::Expired(node, request) => {
-            sentences.push(format!("The request had waited while {} was paused.", view.name(*node)));
+            let paused = || format!("The request had waited while {} was paused.", view.name(*node));
+            let waits = Vec::from_iter(view.trace().wait_before(position));
+            sentences.push(overload::of_waits(view, "request", &waits).unwrap_or_else(paused));
             started(view, *request)
         }
+        What::RequestQueued(_, request) | What::RequestShed(_, request) => started(view, *request),
         What::GaveUp(request) => {
             let limit = view.snapshot.config.timeout.to_string();
             sentences.push(format!("A client waits at most twice the timeout of {limit}."));
@@ -154,7 +161,7 @@ pub(super) fn lost(view: &View<'_>, record: &MessageRecord, loss: Loss, position
     let from = record.envelope.from;
     let to = record.envelope.to;
     let act = match loss {
-        Loss::Chance | Loss::Expired => None,
+        Loss::Chance | Loss::Expired | Loss::Shed => None,
         Loss::Cut => latest_action(view, position, |act| {
             if let Act::Link(change) = act {
                 return change.cut == Some(true) && (change.from, change.to) == (from, to);
@@ -177,6 +184,7 @@ pub(super) fn lost(view: &View<'_>, record: &MessageRecord, loss: Loss, position
         (Loss::Down, None) => format!(", since {to} was down"),
         (Loss::Dropped, None) => ", since it was set to be dropped".to_owned(),
         (Loss::Corrupted, None) => ", since it was corrupted".to_owned(),
+        (Loss::Shed, None) => format!(", since {to} was overloaded and shed it"),
         (Loss::Expired, None) => format!(", since it was older than the timeout when {to} came to handle it"),
     };
     format!("{kind} from {from} to {to} was lost{why}")

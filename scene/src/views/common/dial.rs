@@ -9,6 +9,7 @@ use crate::draw::geometry::{Circle, Rect};
 use crate::draw::mark::{Ink, Mark, Point, Shape};
 use crate::draw::needs::Parts;
 use crate::draw::placer::Placer;
+use crate::facts::busy::has_capacity;
 use crate::facts::walk::deciding;
 use crate::facts::{actions, small};
 use crate::narration::text;
@@ -34,6 +35,9 @@ const MOST_SEATED: usize = 12;
 const LARGEST_DISC: f64 = 0.19;
 /// By this much the ring of a workload is smaller, if its keys are outside the band.
 const ROOM_FOR_KEYS: f64 = 18.0;
+/// The width beside a ring whose nodes may be labelled as overloaded, and the share of its radius that the ring keeps in any case.
+const ROOM_FOR_LOADS: f64 = 106.0;
+const LEAST_FOR_LOADS: f64 = 0.85;
 /// The most tokens that are drawn for a node that is not a member.
 const MOST_NON_MEMBER_TOKENS: usize = 8;
 
@@ -113,9 +117,12 @@ impl Dial {
 
     /// The layout of the Ring view: nodes at their tokens if possible, and otherwise spaced evenly inside the ownership band.
     pub(crate) fn of(scene: &Scene<'_>, size: Size) -> Self {
-        let legend = traffic::room::ring_legend(scene, size);
+        let legend = traffic::room::ring_legend(scene);
         let size = Size { height: size.height - legend, ..size };
         let Circle { centre, radius } = Self::circle(&scene.view, size);
+        let has_long_loads = legend > 0.0 && has_capacity(scene.view.recording);
+        let narrower = (size.width / 2.0 - ROOM_FOR_LOADS).clamp(radius * LEAST_FOR_LOADS, radius);
+        let radius = if has_long_loads { narrower } else { radius };
         let seated = Self::around(&scene.view, size, centre, radius);
         let dial = match seated.has_nodes_at_tokens() {
             true => seated,

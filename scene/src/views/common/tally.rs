@@ -206,6 +206,7 @@ fn mishap(view: &View<'_>, op: &Op, mishap: Mishap) -> String {
     view.word(match mishap {
         Mishap::Down => "down",
         Mishap::CutOff => "cut off",
+        Mishap::Shed => "shed",
         Mishap::Lost => "lost",
         Mishap::ResponseLost if op.kind.is_write() => "ack lost",
         Mishap::ResponseLost => "reply lost",

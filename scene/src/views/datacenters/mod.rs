@@ -12,7 +12,9 @@ use super::{Boards, Row, callouts};
 use crate::Size;
 use crate::draw::board::Board;
 use crate::draw::needs::Part;
+use crate::facts::busy::Utilization;
 use crate::facts::demand::{Demand, Load};
+use crate::narration::overload;
 use crate::narration::traffic::{of_loads, share};
 use crate::narration::{label, text};
 use crate::story::{Scene, Subject};
@@ -84,11 +86,14 @@ fn below(scene: &Scene<'_>, width: f64) -> Vec<Entry> {
     entries
 }
 
-/// The wordings of each node's share: of the requests under a workload, and else of the key space.
+/// The wordings of each node's load under a workload, and else of its share of the key space.
 fn shares(scene: &Scene<'_>, demand: Option<&Demand>) -> Vec<(NodeId, [String; 2])> {
     let view = &scene.view;
     let worded = |label, node, share: String| (node, [view.say(label, &[&share]), share]);
     match demand {
+        Some(_) if let Some(utilization) = Utilization::of(view) => {
+            utilization.nodes.into_iter().map(|busy| (busy.node, overload::labels(view, busy))).collect()
+        }
         Some(demand) => {
             let served = |load: Load| {
                 worded(label::serves(view, load.node), load.node, share(load.served, demand.requests))

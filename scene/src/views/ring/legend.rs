@@ -1,9 +1,12 @@
 //! The legend of the ring: each mark beside its meaning. The ring's own functions draw the marks.
 
+use super::traffic::{flow, queues};
 use crate::Size;
 use crate::draw::chip::{Chip, Finish};
 use crate::draw::geometry::Circle;
 use crate::draw::mark::{Ink, Lettering, Mark, Point, cross};
+use crate::facts::busy::Busy;
+use crate::facts::flow::Cargo;
 use crate::facts::tally::Response;
 use crate::views::common::symbols;
 use crate::views::common::{node, tally};
@@ -25,11 +28,12 @@ pub type Entry = (Vec<Mark>, &'static str);
 
 /// All entries, under their headings.
 #[must_use]
-pub fn groups() -> [(&'static str, Vec<Entry>); 3] {
+pub fn groups() -> [(&'static str, Vec<Entry>); 4] {
     [
         ("Ring and nodes", [of_nodes(), of_the_tally()].concat()),
         ("Values", of_values()),
         ("Other messages", of_messages()),
+        ("Traffic", of_traffic()),
     ]
 }
 
@@ -108,6 +112,34 @@ fn of_messages() -> Vec<Entry> {
     all.push((symbols::bars(MIDDLE.moved(-2.5, 0.0)).into(), "Held back."));
     all.push((cross(MIDDLE, 5.0, Ink::Text, 1.0).into(), "Lost."));
     all
+}
+
+fn of_traffic() -> Vec<Entry> {
+    let disc = Mark::circle(MIDDLE, 7.0).fill(Ink::Node(NODE)).line_of(Ink::Rim, 1.0);
+    let rim = |is_overloaded| {
+        let busy = Busy { node: NODE, percent: 70, is_overloaded };
+        [queues::rim(Circle::new(MIDDLE, 10.5), 3.0, busy), vec![disc.clone()]].concat()
+    };
+    let queue =
+        (0..8).map(|index| Point::new(f64::from(index / 2) * 6.0 - 9.0, f64::from(index % 2) * 6.0 - 3.0));
+    let flowing = [(Cargo::Write, -6.0), (Cargo::Read, 6.0)]
+        .map(|(cargo, x)| flow::sign(cargo, MIDDLE.moved(x, 0.0), FRAC_PI_2, 4.0, Ink::Node(NODE)));
+    vec![
+        (
+            flowing.concat(),
+            "A sample of the writes and reads, in the colour of their sender. They move much more slowly than in the run.",
+        ),
+        (
+            vec![Mark::text(MIDDLE, "60 %", Lettering::plain(12.0), Ink::Text)],
+            "The share of the requests that a node serves: of the last few seconds, or of all at the end. Without a capacity, load slows no node.",
+        ),
+        (rim(false), "With a capacity: for how much of the last second the node was busy."),
+        (rim(true), "Overloaded: the node sheds work, or its queue has not emptied for a second."),
+        (
+            queue.map(|at| queues::dot(MIDDLE.moved(at.x, at.y), 2.4)).collect(),
+            "Reads and writes that wait for a node. In a long queue, a dot stands for several.",
+        ),
+    ]
 }
 
 fn dot(kind: Kind) -> Vec<Mark> {

@@ -117,6 +117,7 @@ impl<'p, 'a> Painter<'p, 'a> {
         for faulty in self.faulty_links.iter().filter(|faulty| !lines.is_drawn(faulty.link())) {
             faulty.draw_line(self.course(faulty), canvas);
         }
+        self.traffic.iter().for_each(|traffic| traffic.draw_queues(dial, canvas));
         let discs = nodes::draw_discs(view, dial, canvas);
         places::further_tokens(view, dial, canvas);
         let further_keys = places::further_dots(view, dial, staging.keys, canvas);
@@ -202,7 +203,8 @@ impl<'p, 'a> Painter<'p, 'a> {
     fn underlay(&self, fixtures: &Fixtures<'a>, canvas: &mut Canvas) {
         let Self { view, dial, lines, routes, .. } = self;
         for (node, radius) in &fixtures.discs {
-            canvas.underlay(node::halo(view, dial, *node, *radius));
+            let rim = self.traffic.map_or(0.0, |traffic| traffic.rim(*node));
+            canvas.underlay(node::halo(view, dial, *node, *radius + rim));
         }
         self.belt.draw_dots(dial, canvas);
         lines.draw_pale(&self.work.map(Work::pale_links).unwrap_or_default(), routes, canvas);

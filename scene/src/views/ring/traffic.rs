@@ -4,15 +4,19 @@ pub(super) mod flow;
 mod keys;
 mod legend;
 mod loads;
+pub(super) mod queues;
 
 use crate::View;
 use crate::draw::canvas::Canvas;
+use crate::facts::busy::Utilization;
 use crate::facts::demand::{Demand, Keys, Load};
 use crate::facts::flow::Flow;
 use crate::narration::traffic::{of_keys, of_loads};
 use crate::story::Scene;
 use crate::views::common::dial::Dial;
 use crate::views::common::labels::NodeLabel;
+use queues::Queues;
+use ringside_core::NodeId;
 use std::rc::Rc;
 
 pub(super) use keys::KeyDots;
@@ -22,6 +26,9 @@ pub(super) use loads::LoadLabels;
 pub(super) struct Traffic {
     demand: Demand,
     loads: Vec<Load>,
+    /// `None` unless the nodes have a capacity. It then takes the place of the `loads`.
+    utilization: Option<Utilization>,
+    queues: Option<Queues>,
     keys: Rc<Keys>,
     flow: Option<Flow>,
 }
@@ -30,7 +37,10 @@ impl Traffic {
     /// `None` unless the scene is about traffic.
     pub(super) fn of(scene: &Scene<'_>, dial: &Dial) -> Option<Self> {
         let demand = scene.demand()?;
+        let utilization = Utilization::of(&scene.view);
         Some(Self {
+            queues: utilization.as_ref().and_then(|it| Queues::of(&scene.view, dial, it)),
+            utilization,
             loads: demand.loads(&scene.view),
             keys: scene.requested_keys(&demand),
             flow: flow::of(scene, dial),
@@ -42,6 +52,16 @@ impl Traffic {
     pub(super) fn reserve_legend(dial: &Dial, canvas: &mut Canvas) {
         let room = legend::room(dial, canvas.size());
         canvas.placer().take(room);
+    }
+
+    /// Draws the nodes' rims and queues, if they have a capacity.
+    pub(super) fn draw_queues(&self, dial: &Dial, canvas: &mut Canvas) {
+        self.queues.iter().for_each(|queues| queues.draw(dial, canvas));
+    }
+
+    /// How far a node's rim reaches beyond its disc; 0 if it has none.
+    pub(super) fn rim(&self, node: NodeId) -> f64 {
+        if self.queues.as_ref().is_some_and(|queues| queues.has(node)) { queues::RIM } else { 0.0 }
     }
 
     /// Draws as many keys as are legible.

@@ -62,7 +62,9 @@ impl History {
         if since == position {
             return None;
         }
-        let change = ConfigChange::between(before, after);
+        let [then, now] = [*since, *position].map(|at| view.trace().capacity_at(view.setup(), at));
+        let change =
+            ConfigChange { capacity: (then != now).then_some(now), ..ConfigChange::between(before, after) };
         let mut lines: Vec<String> =
             SETTINGS.iter().filter_map(|setting| line(view, setting, &change)).collect();
         if lines.len() > LINES {

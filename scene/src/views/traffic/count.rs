@@ -9,6 +9,7 @@ use crate::draw::geometry::Rect;
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Point};
 use crate::draw::parts::{left, right};
+use crate::facts::busy::Utilization;
 use crate::facts::load::{Schedule, final_count, has_more_to_send, shown_since};
 use crate::facts::rows::Rows;
 use crate::facts::totals::{Among, MEDIAN, TAIL, Totals};
@@ -20,6 +21,7 @@ use ringside_sim::traffic::{Counts, SplitBrain};
 
 /// The height, besides the heading's first line, the counts and the remarks, from which the heading keeps its full wording.
 const AMPLE: f64 = 150.0;
+const SUCCEED: &str = "{rate} a second, {n} succeed";
 
 /// What a run has counted up to a moment.
 pub(super) struct Count<'v, 'a> {
@@ -89,7 +91,11 @@ impl<'v, 'a> Count<'v, 'a> {
         let older = if rate == "1" { "1 request a second" } else { RATE };
         let has_title = scene.rows() != Rows::Table && view.has_word_like("Requests", older);
         let counted = self.totals.traffic.counts().all();
-        let forms = if self.is_cut && !scene.is_in_motion && counted > 1 && view.has_word_like(FIRST, RATE) {
+        let forms = if let Some(forms) =
+            self.throughput().filter(|_| has_title && view.has_word_like(SUCCEED, older))
+        {
+            forms
+        } else if self.is_cut && !scene.is_in_motion && counted > 1 && view.has_word_like(FIRST, RATE) {
             vec![
                 view.say(FIRST, &[&text::grouped(counted), &rate]),
                 view.say_number("the first {n} requests", counted),
@@ -110,6 +116,13 @@ impl<'v, 'a> Count<'v, 'a> {
         } else {
             canvas.label(&Label::of_forms(forms, left(SMALL.size), Ink::Muted), start, width);
         }
+    }
+
+    /// The wordings of the latest rate and of its successes; `None` unless the nodes have a capacity.
+    fn throughput(&self) -> Option<Vec<String>> {
+        let [rate, successes] =
+            Utilization::of(self.view)?.throughput(&self.totals.traffic)?.map(text::grouped);
+        Some(vec![self.view.say(SUCCEED, &[&rate, &successes]), self.view.say("{n} a second", &[&rate])])
     }
 
     /// Draws the legend with its numbers at the top of a room, if it fits.

@@ -49,13 +49,11 @@ pub(crate) fn allotment(rows: Rows, size: Size, presentation: Presentation) -> A
 
 /// The height at the bottom of a ring's picture that is kept for the legend of its traffic. It is kept throughout a story, so that
 /// the ring stays in place.
-pub(crate) fn ring_legend(scene: &Scene<'_>, size: Size) -> f64 {
-    /// From this width on, two lines have all of the legend.
-    const WIDE: f64 = 560.0;
+pub(crate) fn ring_legend(scene: &Scene<'_>) -> f64 {
     if Placement::of(StageView::RING, scene) == Placement::Absent || is_lesson(scene.view.recording) {
         return 0.0;
     }
-    LINE * if size.width < WIDE && size.height > USUAL_RING_ABOVE - LINE { 3.0 } else { 2.0 }
+    LINE + INSET
 }
 
 /// Whether a ring without a panel or a legend still has to keep room for the keys of a workload.

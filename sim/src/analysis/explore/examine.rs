@@ -190,6 +190,8 @@ fn hits(recording: &Recording) -> BTreeMap<&'static str, u64> {
             What::GaveUp(_) => "client gave up",
             What::Expired(..) => "request expired",
             What::Asked(..) => "request of a workload",
+            What::Queued(_) | What::RequestQueued(..) => "waited for a busy node",
+            What::RequestShed(..) => "request shed",
             What::Waits(_) => "waited for a paused node",
             What::Woke(_, Wake::SlowRead(_)) => "speculative retry",
             What::Woke(_, Wake::SecondPass) => "second pass of a repair",
@@ -213,6 +215,7 @@ const fn lost(why: Loss) -> &'static str {
         Loss::Dropped => "lost to a drop",
         Loss::Corrupted => "lost to a wrong checksum",
         Loss::Down => "lost to a node down",
+        Loss::Shed => "lost to overload",
         Loss::Expired => "lost to expiry",
     }
 }

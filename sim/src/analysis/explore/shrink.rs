@@ -4,6 +4,7 @@ use super::examine::{Break, examine};
 use crate::model::act::{Act, Carried};
 use crate::model::scenario::{Scenario, ScenarioFile, Step, When};
 use crate::model::setup::Network;
+use crate::model::setup::Setup;
 use crate::model::vocabulary::{ConfigChange, SETTINGS};
 use crate::model::workload::ClientRouting;
 use crate::model::workload::{self, Workload};
@@ -170,7 +171,7 @@ impl Search<'_> {
     /// Tries to reset each setting to its value in a cluster without background work. Settings that depend on each other are
     /// tried first, in pairs.
     fn simplify_settings(&mut self) {
-        let bare = ConfigChange::to(&Config::bare());
+        let bare = Setup::bare().live_settings();
         let (quorum, hinted_handoff) = (bare.quorum, bare.hinted_handoff);
         let (gossip, failure_detector) = (bare.gossip, bare.failure_detector);
         let pairs = [
@@ -179,7 +180,7 @@ impl Search<'_> {
         ];
         for change in pairs.into_iter().chain(SETTINGS.iter().map(|setting| setting.only(&bare))) {
             let mut candidate = self.best.clone();
-            candidate.setup.config = change.apply(&candidate.setup.config);
+            candidate.setup.set(&change);
             self.offer(&candidate);
         }
     }

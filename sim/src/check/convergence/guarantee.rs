@@ -110,6 +110,7 @@ impl LastingFaults {
                 }
                 What::Asked(..) => faults.last = event.at,
                 What::Delivered(_) | What::Waits(_) | What::Took(..) => {}
+                What::Queued(_) | What::RequestQueued(..) | What::RequestShed(..) => {}
                 What::Lost(..) | What::Woke(..) | What::GaveUp(_) | What::Expired(..) => {}
             }
         }

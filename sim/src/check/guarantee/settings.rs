@@ -25,6 +25,8 @@ pub struct Settings<'a> {
     has_outsiders: bool,
     /// Whether requests are compared only with those of the same client, which stays in its datacenter.
     pub(super) is_one_client: bool,
+    /// Whether nodes have a limited capacity, or have had one.
+    pub(super) has_capacity: bool,
 }
 
 impl<'a> Settings<'a> {
@@ -41,13 +43,19 @@ impl<'a> Settings<'a> {
             own_writes: BTreeSet::new(),
             has_outsiders: ring.members().len() < setup.names.len(),
             is_one_client: false,
+            has_capacity: setup.capacity.limit().is_some(),
         }
     }
 
     /// The members and the network of a moment, under `config`.
     #[must_use]
     pub fn at(setup: &'a Setup, snapshot: &'a Snapshot, config: &Config) -> Self {
-        Self { networks: vec![&snapshot.network], ..Self::new(setup, snapshot.plan.ring(), config) }
+        let has_capacity = snapshot.capacity.limit().is_some();
+        Self {
+            networks: vec![&snapshot.network],
+            has_capacity,
+            ..Self::new(setup, snapshot.plan.ring(), config)
+        }
     }
 
     /// The settings of a run up to a snapshot: `configs`, the levels of `requests`, and the most members that it has had.
@@ -55,6 +63,7 @@ impl<'a> Settings<'a> {
         setup: &'a Setup,
         snapshot: &'a Snapshot,
         configs: Vec<Config>,
+        has_capacity: bool,
         requests: impl Iterator<Item = &'o Op>,
     ) -> Self {
         let (mut own_reads, mut own_writes) = (BTreeSet::new(), BTreeSet::new());
@@ -73,6 +82,7 @@ impl<'a> Settings<'a> {
             has_outsiders: setup.joiners > 0
                 || snapshot.plan.log().iter().any(|change| !matches!(change, Change::Replicas(_))),
             is_one_client: false,
+            has_capacity,
         }
     }
 

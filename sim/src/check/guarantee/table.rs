@@ -51,6 +51,7 @@ impl Settings<'_> {
             Claim::RingAgreement => row.ring_agreement(),
             Claim::Convergence => row.convergence(),
         };
+        row.overload();
         Guarantee { property, basis, risks: row.risks }
     }
 }
@@ -328,6 +329,16 @@ impl Row<'_> {
             self.add_because(Threat::TimedOutPut, ANY_TIME, reason);
         } else {
             self.add(Threat::TimedOutPut, self.lost_message());
+        }
+    }
+
+    /// No request is late for lack of capacity. Overload can make a put time out, and a forwarded write arrive after its timeout.
+    fn overload(&mut self) {
+        let needs_time = |risk: &Risk| {
+            risk.threat == Threat::TimedOutPut || risk.threat == Threat::LateWrite && risk.fault.is_some()
+        };
+        if self.settings.has_capacity && self.risks.iter().any(needs_time) {
+            self.add(Threat::Overload, NOT_TRIED);
         }
     }
 

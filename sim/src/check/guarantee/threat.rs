@@ -70,6 +70,8 @@ pub enum Threat {
     MovedClient,
     /// At the level `any`, a put is acknowledged without a hint, since the outage of its replicas is longer than the hint window.
     WithheldHint,
+    /// A node with a capacity is overloaded, which delays or loses messages although no fault was injected.
+    Overload,
 }
 
 impl Threat {
@@ -105,6 +107,7 @@ impl Threat {
             Self::MovedClient => "a client changes its datacenter",
             Self::ExpiredHint => "a hint expires",
             Self::WithheldHint => "an outage outlasts the hint window",
+            Self::Overload => "a node is overloaded",
             Self::CollectedTombstone => "a tombstone is collected",
             Self::RingChange => "the ring changes",
             Self::NoAntiEntropy => "a replica misses a write",
@@ -155,6 +158,7 @@ impl Threat {
             Self::MovedClient => "a local level covers only the requests of one datacenter",
             Self::ExpiredHint => "hints count towards W, and they expire",
             Self::WithheldHint => "at W = any, a put after the hint window is acknowledged without a hint",
+            Self::Overload => "an overloaded node delays and sheds messages",
             Self::CollectedTombstone => "deleted data can come back once its tombstone is collected",
             Self::RingChange => "ranges can move to other replicas",
             Self::NoAntiEntropy => {

@@ -59,7 +59,7 @@ impl Recording {
             let mut usage = known.unwrap_or_else(|| Arc::new(Usage { start, width, ..Usage::default() }));
             if usage.position < position {
                 Ledger::of(self, position, |ledger| {
-                    Arc::make_mut(&mut usage).advance(self.trace(), ledger, position);
+                    Arc::make_mut(&mut usage).advance(self, ledger, position);
                 });
             }
             recent.keep(Arc::clone(&usage));
@@ -98,7 +98,7 @@ impl Usage {
         all
     }
 
-    /// The keys of which most requests in some bucket have failed. The last of those failures must not precede `buckets`, although
+    /// The keys of which most requests in some bucket have failed, other than by overload. The last of those failures must not precede `buckets`, although
     /// its request may. A bucket after them is still filling, so its first few failures decide nothing.
     #[must_use]
     pub fn failing_keys(&self, buckets: Range<u64>) -> BTreeSet<&Key> {
@@ -132,7 +132,8 @@ impl Usage {
         from.take_while(move |(number, _)| **number < buckets.end).map(|(_, bucket)| bucket)
     }
 
-    fn advance(&mut self, trace: &Trace, ledger: &Ledger, position: u64) {
+    fn advance(&mut self, run: &Recording, ledger: &Ledger, position: u64) {
+        let trace = run.trace();
         let begun = |position| trace.ops().partition_point(|op| op.start_at <= position);
         for op in trace.ops().range(begun(self.position)..begun(position)) {
             if let Some(bucket) = self.bucket_of(op) {
@@ -149,19 +150,23 @@ impl Usage {
             }
         }
         for op in ledger.between(self.position, position).iter().filter_map(|it| trace.op(it.request)) {
-            self.count_end(op);
+            self.count_end(run, op);
         }
         self.position = position;
     }
 
-    fn count_end(&mut self, op: &Op) {
+    fn count_end(&mut self, run: &Recording, op: &Op) {
         let Some(end) = op.end.as_ref().filter(|_| op.start >= self.start) else { return };
         let ended_in = self.number(end.at);
         let has_failed = end.outcome != OpOutcome::Ok;
         let outcomes = self.buckets.entry(ended_in).or_default().sent_to.entry(op.via).or_default();
         outcomes.ended += 1;
         outcomes.failed += usize::from(has_failed);
-        if has_failed && let Some(bucket) = self.bucket_of(op) {
+        // An overloaded node sheds whatever comes, so such a failure says nothing about its key.
+        if has_failed
+            && run.trace().overload(run.setup(), op).is_none()
+            && let Some(bucket) = self.bucket_of(op)
+        {
             bucket.last_failure = ended_in;
             let of_key = bucket.keys.entry(op.key.clone()).or_default();
             of_key.failed += 1;

@@ -1,11 +1,11 @@
 //! Explains failed requests that no visible fault accounts for. The cause is a level above N, a limit of forwarding or of fallbacks,
-//! the network's delay, or a ring change.
+//! overload, the network's delay, or a ring change.
 
 use super::members;
 use crate::check::noted::noted;
 use crate::check::words;
 use crate::history::snapshot::Snapshot;
-use crate::history::trace::{Decline, Event, MessageRecord, Op, OpEnd};
+use crate::history::trace::{Decline, Event, Failure, MessageRecord, Op, OpEnd, Overload};
 use crate::model::act::Act;
 use crate::model::references::OpOutcome;
 use crate::recording::Recording;
@@ -39,6 +39,7 @@ pub(super) fn warnings(recording: &Recording, snapshot: &Snapshot) -> Vec<String
     let has_members = members::warnings(recording, snapshot).is_empty();
     let has_changed = snapshot.plan.epoch() > 0;
     let found = [
+        failed.iter().find_map(Failed::overloaded),
         first(&|request| matches!(request.op.level, Some(Level::Count(_))), &|request| {
             request.level_above_n()
         }),
@@ -100,6 +101,23 @@ impl<'r> Failed<'r> {
                 self.subject()
             )
         })
+    }
+
+    fn overloaded(&self) -> Option<String> {
+        let Overload { shed, late } = self.recording.trace().overload(self.recording.setup(), self.op)?;
+        let setup = self.recording.setup();
+        let what = if self.end.failure == Some(Failure::Overloaded) {
+            "it".to_owned()
+        } else {
+            format!("the {}", words::unserved(self.op))
+        };
+        let shed = (!shed.is_empty())
+            .then(|| format!("{} had a full queue and shed {what}", words::nodes(setup, &shed)));
+        let late = late
+            .first()
+            .map(|wait| format!("{what} waited {} in the queue of {}", wait.span, self.name(wait.node)));
+        let causes: Vec<String> = shed.into_iter().chain(late).collect();
+        Some(format!("{} failed because of overload: {}.", self.subject(), causes.join(", and ")))
     }
 
     fn overtaken(&self) -> Option<String> {
@@ -216,6 +234,7 @@ impl<'r> Failed<'r> {
         let sent = || self.op.sent.iter().map(|id| trace.message(*id));
         if acts.any(|(_, event)| is_fault(event))
             || sent().any(|it| it.fate.is_some_and(|fate| fate.lost.is_some()))
+            || trace.overload(self.recording.setup(), self.op).is_some()
         {
             return None;
         }

@@ -81,6 +81,7 @@ fn asked(setup: &Setup, trace: &Trace, what: &What) -> String {
         What::Delivered(id) => format!("leave {}", name(&trace.message(*id).envelope.to)),
         What::Act { .. } | What::Asked(..) | What::Took(..) => "leave".to_owned(),
         What::Waits(_) | What::Lost(..) | What::GaveUp(_) | What::Expired(..) => "leave".to_owned(),
+        What::Queued(_) | What::RequestQueued(..) | What::RequestShed(..) => "leave".to_owned(),
     }
 }
 

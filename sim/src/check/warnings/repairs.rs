@@ -190,7 +190,9 @@ impl Exchanges<'_> {
         match fate.lost {
             Some(Loss::Down) => Some(if is_own { Cause::OwnCrash } else { Cause::PeerDown }),
             Some(Loss::Cut) => Some(Cause::Cut),
-            Some(Loss::Chance | Loss::Dropped | Loss::Corrupted | Loss::Expired) => Some(Cause::Lost),
+            Some(Loss::Chance | Loss::Dropped | Loss::Corrupted | Loss::Expired | Loss::Shed) => {
+                Some(Cause::Lost)
+            }
             None => {
                 let event = self.trace.event(fate.position)?;
                 let is_unowned = |note: &Note| {

@@ -11,10 +11,13 @@ use ringside_core::{NodeId, Note, Outcome};
 const EXAMINED: usize = 16;
 
 /// If a sloppy get timed out, the silent replicas for which it asked no fallback, because its coordinator neither suspected nor
-/// avoided them when it began. A replica that declined was not silent. `None` if there are none.
+/// avoided them when it began. A replica that declined was not silent. `None` if there are none, or if overload explains the timeout.
 #[must_use]
 pub fn unsuspected(recording: &Recording, get: &Op) -> Option<Vec<NodeId>> {
-    let end = get.end.as_ref().filter(|_| !get.kind.is_write())?;
+    let end = get
+        .end
+        .as_ref()
+        .filter(|_| !get.kind.is_write() && recording.trace().overload(recording.setup(), get).is_none())?;
     let (coordinator, began) = get.coordinator?;
     let timeout = recording.trace().events().get(usize::try_from(end.position.checked_sub(1)?).ok()?)?;
     timeout

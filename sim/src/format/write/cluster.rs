@@ -4,7 +4,7 @@ use super::ring;
 use crate::format::edition::Edition;
 use crate::model::scenario::ScenarioFile;
 use crate::model::setup::Setup;
-use crate::model::vocabulary::{ConfigChange, FIXED_SETTINGS, SETTINGS};
+use crate::model::vocabulary::{FIXED_SETTINGS, SETTINGS};
 use crate::model::workload::ClientRouting;
 use crate::support::names::node_name;
 use crate::support::spelling::write::{Fields, key, list, quoted};
@@ -90,13 +90,14 @@ fn fixed_settings(setup: &Setup, fields: &mut Fields) {
     }
 }
 
-fn live_settings(Setup { centres, config, .. }: &Setup, fields: &mut Fields) {
+fn live_settings(setup: &Setup, fields: &mut Fields) {
+    let Setup { centres, config, .. } = setup;
     let usual = Config::default();
     // N, R and W are checked against each other, so they are written together.
     let same = (config.n, config.r, config.w) == (usual.n, usual.r, usual.w)
         && (config.read_level, config.write_level) == (None, None)
         && centres.is_empty();
-    let (now, usual) = (ConfigChange::to(config), ConfigChange::to(&usual));
+    let (now, usual) = (setup.live_settings(), Setup::default().live_settings());
     for setting in SETTINGS {
         let (name, mut value) = (setting.key.name, setting.written(&now).unwrap_or_default());
         if name == "n" && !centres.is_empty() {

@@ -29,6 +29,8 @@ pub enum Failure {
         /// The replicas that had to.
         need: u32,
     },
+    /// The node that the client asked shed the request, since its queue was full.
+    Overloaded,
 }
 
 impl Failure {
@@ -40,7 +42,7 @@ impl Failure {
             Self::NobodyReplied(refusal) | Self::Refused(refusal) => {
                 matches!(refusal, Refusal::TooFewNodes { .. } | Refusal::TooFewThere { .. })
             }
-            Self::Unanswered(_) | Self::TooFew { .. } | Self::NotRepaired { .. } => false,
+            Self::Unanswered(_) | Self::TooFew { .. } | Self::NotRepaired { .. } | Self::Overloaded => false,
         }
     }
 
@@ -51,7 +53,7 @@ impl Failure {
             _ if self.is_unavailable() => "unavailable: ",
             Self::NobodyReplied(_) | Self::Refused(_) => "refused: ",
             Self::TooFew { .. } | Self::NotRepaired { .. } => "timed out: ",
-            Self::NodeDown | Self::Unanswered(_) => "",
+            Self::NodeDown | Self::Unanswered(_) | Self::Overloaded => "",
         };
         format!("{kind}{}", self.detail(op, setup))
     }
@@ -62,6 +64,7 @@ impl Failure {
         let responses = if op.kind.is_write() { "acks" } else { "replies" };
         match self {
             Self::NodeDown => format!("node {} is down", setup.name(op.via)),
+            Self::Overloaded => format!("node {} is overloaded", setup.name(op.via)),
             Self::Unanswered(patience) => format!("no answer within {patience}"),
             Self::TooFew { have, need } => format!("{have} of {need} {responses}"),
             Self::NotRepaired { have, need } => format!("{have} of {need} replicas hold what was read"),

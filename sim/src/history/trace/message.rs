@@ -18,6 +18,8 @@ pub enum Loss {
     Down,
     /// It was older than the timeout when its receiver came to handle it, so the receiver discarded it.
     Expired,
+    /// Its receiver's queue was full.
+    Shed,
 }
 
 /// A message and what became of it.
@@ -72,6 +74,7 @@ impl Loss {
             Self::Corrupted => "corrupted",
             Self::Down => "down",
             Self::Expired => "expired",
+            Self::Shed => "shed",
         }
     }
 }

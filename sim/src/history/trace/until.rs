@@ -24,6 +24,7 @@ impl Trace {
             hints: self.hints.first(self.hints().partition_point(|hint| hint.position <= position)),
             acted: inserted(self.acted.range(..=position).map(|(at, nodes)| (*at, nodes.clone()))),
             lost: self.lost.first(self.lost().partition_point(was_lost)),
+            work: self.work.first(self.work_between(0, position).len()),
             acts: self.acts[..self.acts.partition_point(|act| *act <= position)].to_vec(),
         }
     }

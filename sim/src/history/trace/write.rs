@@ -2,7 +2,7 @@
 
 use super::{
     Event, Failure, Fate, HintFact, HintRecord, Loss, MessageRecord, Op, OpEnd, OpKind, Origin,
-    RepeatedWrite, Stamp, Trace, Travel, What,
+    RepeatedWrite, Stamp, Trace, Travel, What, WorkRecord,
 };
 use crate::history::causality::{WriteId, Writes};
 use crate::model::act::Operation;
@@ -54,6 +54,10 @@ impl Trace {
         if lost.is_some() {
             self.lost.push(id);
         }
+    }
+
+    pub(crate) fn worked(&mut self, record: WorkRecord) {
+        self.work.push(record);
     }
 
     pub(crate) fn invoked(

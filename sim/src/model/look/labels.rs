@@ -109,9 +109,9 @@ const LABELS: &[&str] = &[
     "{n} hints held", "hints, merged by key", "{n} hints, merged by key", "merged hints", "{n} merged hints", "0 since {time}", "overall",
     // The ring and the datacenters under a workload.
     "serves {share}", "served {share}", "% of requests served", "busiest: {node} serves {share}", "idlest: {node}, {share}",
+    "shed", "{node} is overloaded", "{share} busy", "% busy", "overloaded", "queued", "busiest: {node}, {share}", "{rate} a second, {n} succeed",
     "load slows no node in this model", "{key}: {share}", "key", "some of {n} keys",
     "key that mostly failed for a time", "failing key", "message lost",
-    "slower than life", "1 in {n} requests, slower than life", "shares of the last {time}",
     "{n} of {all} sent here failed", "no requests",
     // The headings of the two sides of a comparison. Each shows that side's settings, unless an author replaces it.
     "{left}", "{right}",
@@ -120,6 +120,7 @@ const LABELS: &[&str] = &[
     "Stale copies after the workload", "Keys that keep only one side’s value", "Concurrent writes discarded",
     "Gets that returned siblings", "Median of successful puts", "99 % of successful puts within", "Median of successful gets",
     "99 % of successful gets within", "yes", "no", "violated", "not violated", "guaranteed", "not guaranteed",
+    "Busiest node", "no limit",
     "Pale rows may differ by chance.", "The numbers also depend on where the tokens fell.",
     "Staleness is not compared: last-write-wins defines it by timestamps.",
     "No request fails or is stale on either side, and no measure differs.",
@@ -129,6 +130,9 @@ const LABELS: &[&str] = &[
 
 /// Labels that no picture shows. They are still accepted in `[words]`, since existing scenario files may replace them.
 pub(super) const UNUSED: &[&str] = &[
+    "slower than life",
+    "1 in {n} requests, slower than life",
+    "shares of the last {time}",
     "1 get waited half the timeout to retry; Cassandra retries sooner",
     "{n} gets waited half the timeout to retry; Cassandra retries sooner",
     "answered",

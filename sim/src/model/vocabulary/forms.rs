@@ -1,8 +1,9 @@
 //! How the values of settings are read, written, labelled and described.
 
 use super::{READS, Shape, WRITES, Words, lasting, words};
+use crate::model::capacity::Capacity;
 use crate::support::plural;
-use crate::support::spelling::read::{Item, Read};
+use crate::support::spelling::read::{Item, Read, grouped};
 use crate::support::spelling::text::same_word;
 use crate::support::spelling::write::{quoted, span, thousandths};
 use ringside_core::{Config, Detector, Span, Tombstones};
@@ -73,6 +74,23 @@ pub(super) const ENTRIES: Form<u32> = Form {
         0 => "none".to_owned(),
         entries => plural::count(entries, "entry"),
     },
+};
+
+pub(super) const CAPACITY: Form<Capacity> = Form {
+    shape: Shape::Any(&[Shape::Number(1, Capacity::MAX as u64), Shape::Words(|| vec!["none"])]),
+    read: |item| {
+        if item.is_word("none") {
+            return Ok(Capacity::Unlimited);
+        }
+        item.count(Capacity::MAX).map(Capacity::of).map_err(|_| {
+            let most = grouped(Capacity::MAX.into());
+            item.wanted(format_args!(
+                "a whole number of reads and writes a second from 1 to {most}, or \"none\""
+            ))
+        })
+    },
+    write: |capacity| capacity.limit().map_or_else(|| quoted("none"), |units| units.to_string()),
+    label: |capacity| capacity.to_string(),
 };
 
 pub(super) const SWITCH: Form<bool> = Form {

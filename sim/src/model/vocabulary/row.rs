@@ -99,6 +99,14 @@ pub(super) const ALWAYS_HASHED: [&str; 16] = [
     "stream_from",
 ];
 
+/// Expands to its statement, except in the row of a setting whose home is the simulator.
+macro_rules! unless_simulated {
+    (simulator; $statement:expr) => {};
+    (; $statement:expr) => {
+        $statement
+    };
+}
+
 /// Declares [`ConfigChange`], [`SETTINGS`](super::SETTINGS) and [`FIXED_SETTINGS`] from rows.
 macro_rules! settings {
     (live {$(
@@ -110,6 +118,7 @@ macro_rules! settings {
             offered: [$($offered:expr),* $(,)?],
             said: $said:expr,
             $(level: $level:ident / $about_level:literal,)?
+            $(home: $live_home:ident,)?
         }
     )+} fixed {$(
         $key:ident: $fixed_type:ty {
@@ -142,10 +151,11 @@ macro_rules! settings {
         }
 
         impl ConfigChange {
-            /// A change that sets every live setting to its value in `config`, whatever it was before.
+            /// A change that sets every live setting of `config` to its value there, whatever it was before.
             #[must_use]
             pub fn to(config: &Config) -> Self {
-                let mut change = Self { $($field: Some(config.$field),)+ ..Self::default() };
+                let mut change = Self::default();
+                $(unless_simulated!($($live_home)?; change.$field = Some(config.$field));)+
                 $($(if config.$level.is_some() {
                     (change.$field, change.$level) = (None, config.$level);
                 })?)+
@@ -164,7 +174,8 @@ macro_rules! settings {
 
             /// The settings with the new values, whether they fit together or not.
             pub(crate) fn replace(&self, config: &Config) -> Config {
-                let mut new = Config { $($field: self.$field.unwrap_or(config.$field),)+ ..config.clone() };
+                let mut new = config.clone();
+                $(unless_simulated!($($live_home)?; new.$field = self.$field.unwrap_or(config.$field));)+
                 // Setting R or W to a number clears the consistency level that was set for it.
                 $($(new.$level = self.$level.or(if self.$field.is_some() { None } else { config.$level });)?)+
                 new
@@ -228,4 +239,4 @@ macro_rules! settings {
     };
 }
 
-pub(super) use settings;
+pub(super) use {settings, unless_simulated};

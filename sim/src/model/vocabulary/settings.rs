@@ -5,14 +5,17 @@
 //!
 //! - A `live` setting may change while a cluster runs, and is the field of [`Config`] that its key names. Its row also has its name
 //!   on the page, the values that are offered there, and the phrase that describes a change. A number that a level can replace has
-//!   the level's field. Digests depend on the order of these rows, so a new one goes at the end.
+//!   the level's field. Digests depend on the order of these rows, so a new one goes at the end. A row with
+//!   `home: simulator` is unknown to nodes, and so is no field of [`Config`].
 //! - A `fixed` setting stays for a whole run. Its `home` is a field of [`Setup`](crate::Setup) or of that setup's `config`.
 
 use super::forms::{
-    ACKS, DETECTOR, ENTRIES, FANOUT, Form, INTERVAL, REPLICAS, REPLIES, SWITCH, SYNC, TIME, TOMBSTONES, word,
+    ACKS, CAPACITY, DETECTOR, ENTRIES, FANOUT, Form, INTERVAL, REPLICAS, REPLIES, SWITCH, SYNC, TIME,
+    TOMBSTONES, word,
 };
-use super::row::{ALWAYS_HASHED, FixedSetting, Setting, settings};
+use super::row::{ALWAYS_HASHED, FixedSetting, Setting, settings, unless_simulated};
 use super::{Key, Words, lasting, level, level_name, written_level};
+use crate::model::capacity::Capacity;
 use crate::model::workload::ClientRouting;
 use crate::support::plural;
 use ringside_core::config::{
@@ -161,6 +164,18 @@ settings! {
             label: "Stream from",
             offered: [StreamFrom::Giver, StreamFrom::Any],
             said: said,
+        }
+        capacity: Capacity {
+            about: "How many reads and writes a node can do in a second.",
+            see: "capacity",
+            form: CAPACITY,
+            label: "Capacity",
+            offered: [],
+            said: |capacity| match capacity {
+                Capacity::Unlimited => "unlimited capacity".to_owned(),
+                Capacity::PerSecond(units) => format!("a capacity of {units} a second"),
+            },
+            home: simulator,
         }
     }
     fixed {

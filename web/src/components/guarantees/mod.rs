@@ -60,6 +60,7 @@ pub(super) fn Guarantees(props: &GuaranteesProps) -> Html {
     let setup = page.session().setup_in_force();
     let about = page.session().recording().scenario().about.clone();
     let assumed = assumed_replication(&Scenario { about, setup: setup.clone(), ..Scenario::default() });
+    let omitted = Search::omitted_capacity(&setup);
     let offered = ConfigChange {
         quorum: Some(setup.config.quorum),
         read_repair: Some(setup.config.read_repair),
@@ -87,6 +88,7 @@ pub(super) fn Guarantees(props: &GuaranteesProps) -> Html {
                 </div>
             </div>
             if let Some(assumed) = assumed { <p class="explanation">{ assumed }</p> }
+            if let Some(omitted) = omitted { <p class="explanation">{ omitted }</p> }
             <Results question={(ScenarioFile::from(setup), writers)} memory={Rc::clone(&props.memory)} {watch}/>
         </section>
     }

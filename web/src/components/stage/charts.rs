@@ -129,8 +129,8 @@ fn assumptions(config: &Config) -> String {
         ""
     };
     format!(
-        "Predicted by the WARS model from link delays, for R = {r} and W = {w} of {n} replicas, one of which coordinates; it ignores faults, loss, repair \
-         and other traffic.{hints}"
+        "Predicted by the WARS model from link delays, for R = {r} and W = {w} of {n} replicas, one of which coordinates; it ignores faults, loss, repair, \
+         other traffic and overload.{hints}"
     )
 }
 

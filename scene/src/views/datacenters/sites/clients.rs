@@ -179,6 +179,7 @@ fn refusal(view: &View<'_>, op: &Op) -> Option<String> {
         }
         Failure::Refused(_) => Some(view.word("refused")),
         Failure::NodeDown => Some(view.say("{node} is down", &[view.name(op.via)])),
+        Failure::Overloaded => Some(view.say("{node} is overloaded", &[view.name(op.via)])),
         Failure::Unanswered(_)
         | Failure::NobodyReplied(_)
         | Failure::TooFew { .. }

@@ -9,6 +9,7 @@ use crate::draw::geometry::Rect;
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Point};
 use crate::draw::parts::{SMALLEST_TEXT, left};
+use crate::facts::busy::Utilization;
 use crate::facts::demand::{Demand, is_uneven};
 use crate::narration::{label, text};
 use ringside_sim::traffic::Outcomes;
@@ -58,7 +59,7 @@ pub(in crate::views::datacenters) fn draw(
             None => canvas.need_height(super::roomy_height(view, floor)),
         }
     }
-    if is_uneven(view, &demand.loads(view)) {
+    if Utilization::of(view).is_none() && is_uneven(view, &demand.loads(view)) {
         draw_caveat(view, floor, canvas);
     }
 }

@@ -1,9 +1,11 @@
 //! Draws a workload's [`Flow`]. Requests are dots in the colour of their sender, and background work has dark signs above them.
 
+use super::queues::Queues;
 use crate::View;
 use crate::draw::canvas::Canvas;
-use crate::draw::geometry::{Rect, Segment};
+use crate::draw::geometry::{Circle, Rect, Segment};
 use crate::draw::mark::{Ink, Mark, Point, cross};
+use crate::facts::busy::Utilization;
 use crate::facts::flow::{Cargo, End, Flow, Traveller};
 use crate::story::Scene;
 use crate::story::detail::Detail;
@@ -25,7 +27,7 @@ const BEND: f64 = 0.55;
 const KEEP_RIGHT: f64 = 9.0;
 /// The length of the tail that shows a dot's direction, also in a still picture.
 const TAIL: f64 = 13.0;
-/// A lost message gets this far: to a node that is down, and otherwise. There it becomes a fading ✕.
+/// A lost message gets this far: to a node that is down or sheds it, and otherwise. There it becomes a fading ✕.
 const SHORT_OF_NODE: f64 = 0.8;
 const HALFWAY: f64 = 0.5;
 /// The share of a lost message's time for which it travels, if its way is whole.
@@ -49,13 +51,16 @@ pub(in crate::views::ring) fn draw<'a>(
     let partition = Partition::of(view, dial);
     let own: Vec<_> = staging.messages(view).map(|(id, _)| id).collect();
     let texts = canvas.texts();
+    let queues = Utilization::of(view).and_then(|utilization| Queues::of(view, dial, &utilization));
     for traveller in flow.travellers(view) {
         if own.contains(&traveller.id) || is_hidden(view, dial, traveller.message) {
             continue;
         }
         let (at, marks) = travelling(view, dial, &partition, &traveller);
-        // A dot on a text would look like a part of it.
-        if !texts.iter().any(|text| text.overlaps(Rect::square(at, size(dial) * 3.0))) {
+        // A dot on a text or on a queue would look like a part of it.
+        let is_on_queue =
+            queues.as_ref().is_some_and(|queues| queues.touch(dial, Circle::new(at, size(dial) * 1.5)));
+        if !is_on_queue && !texts.iter().any(|text| text.overlaps(Rect::square(at, size(dial) * 3.0))) {
             canvas.underlay(marks);
         }
     }
@@ -96,7 +101,7 @@ fn travelling(
 
 fn until_loss(view: &View<'_>, partition: &Partition, whole: Course, loss: Loss) -> Course {
     let blocked = (loss == Loss::Cut && view.snapshot.is_split()).then(|| partition.until_wall(whole));
-    let part = if loss == Loss::Down { SHORT_OF_NODE } else { HALFWAY };
+    let part = if matches!(loss, Loss::Down | Loss::Shed) { SHORT_OF_NODE } else { HALFWAY };
     blocked.filter(|way| way.to != whole.to).unwrap_or_else(|| whole.until(part))
 }
 
@@ -116,7 +121,7 @@ fn size(dial: &Dial) -> f64 {
 }
 
 /// The sign of a cargo. Those of background work are larger, since they are rare.
-pub(super) fn sign(cargo: Cargo, at: Point, heading: f64, size: f64, ink: Ink) -> Vec<Mark> {
+pub(in crate::views::ring) fn sign(cargo: Cargo, at: Point, heading: f64, size: f64, ink: Ink) -> Vec<Mark> {
     let kind = match cargo {
         Cargo::Write => return vec![Mark::circle(at, size).fill(ink).line_of(Ink::Rim, 0.5)],
         Cargo::Read => {

@@ -43,8 +43,9 @@ impl KeyDots {
     pub(super) fn draw(view: &View<'_>, dial: &Dial, traffic: &Traffic, canvas: &mut Canvas) -> Self {
         let keys = &traffic.keys;
         let mut dots = Self::default();
-        let discs: Vec<Circle> =
+        let mut discs: Vec<Circle> =
             dial.tokens().map(|token| Circle::new(token.at, token.radius + GAP)).collect();
+        discs.extend(traffic.queues.iter().flat_map(|queues| queues.room(dial)));
         // Many keys keep to one row, and leave the ring's middle to the messages.
         let in_a_row = (PI * dial.band_inner / PLACE) as usize;
         let spare_rows = (in_a_row / keys.all.max(1)).min(MOST_ROWS);

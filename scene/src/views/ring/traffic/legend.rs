@@ -1,18 +1,19 @@
-//! The legend below a ring with traffic. Its *sections* are the flow, the keys with the loads, and the background work. Each begins a
-//! line if there are enough. Otherwise they run on, and then the least important entries are left out.
+//! The line below a ring with traffic. It explains the signs that are on screen, and has the names for which the ring lacks room. If it
+//! gets too long, the least important entries are left out.
 
-use super::{KeyDots, LoadLabels, Traffic, flow, keys};
+use super::{KeyDots, LoadLabels, Traffic, flow, keys, queues};
 use crate::draw::canvas::Canvas;
-use crate::draw::geometry::Rect;
+use crate::draw::geometry::{Circle, Rect};
 use crate::draw::mark::{Ink, Lettering, Mark, Point};
-use crate::facts::demand::{Load, extremes, is_uneven};
-use crate::facts::flow::{Cargo, Flow};
-use crate::narration::{label, traffic::share};
+use crate::facts::busy::{Busy, Utilization};
+use crate::facts::demand::{Load, extremes};
+use crate::facts::flow::Cargo;
+use crate::narration::{overload, traffic::share};
 use crate::views::common::dial::Dial;
 use crate::views::common::row::Row;
 use crate::views::traffic::{INSET, LINE};
 use crate::{Size, View};
-use ringside_core::{NodeId, Span};
+use ringside_core::NodeId;
 use ringside_sim::MessageRecord;
 use std::f64::consts::FRAC_PI_2;
 
@@ -35,14 +36,13 @@ pub(super) struct Legend<'l, 'a> {
 /// How much a picture needs an entry.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Need {
-    Detail,
     /// It explains a sign.
     Sign,
     /// The picture would mislead without it.
     Truth,
 }
 
-/// A sign with its meaning, or a remark.
+/// A sign with its meaning, or a text.
 #[derive(Clone)]
 struct Entry {
     row: Row,
@@ -53,41 +53,19 @@ struct Entry {
 impl Legend<'_, '_> {
     pub(super) fn draw(&self, canvas: &mut Canvas) {
         let room = room(self.dial, canvas.size());
-        let lines = ((room.size.height + 0.5) / LINE) as usize;
-        for (line, row) in (0..).zip(self.lines(lines, room.size.width / LEAST_SCALE)) {
-            let start = room.corner().moved(0.0, LINE * (f64::from(line) + 0.5) - 1.0);
-            canvas.draw_all(row.shrunk_to(room.size.width).starting_at(start));
-        }
-    }
-
-    fn lines(&self, most: usize, width: f64) -> Vec<Row> {
-        let sections = self.sections();
-        let apart: Vec<Row> = sections.iter().flat_map(|section| pack(section, width)).collect();
-        if apart.len() <= most {
-            return apart;
-        }
-        let mut entries = sections.concat();
-        while pack(&entries, width).len() > most
+        let requests = self.traffic.flow.iter().flat_map(|_| [Cargo::Write, Cargo::Read]);
+        let requests = requests.map(|cargo| self.cargo(cargo)).collect();
+        let mut entries = [requests, self.of_loads(), self.of_keys(), self.of_background()].concat();
+        entries.retain(|entry| entry.row.width > 0.0);
+        while line(&entries).width * LEAST_SCALE > room.size.width
             && let Some(least) = (0..entries.len()).rev().min_by_key(|index| entries[*index].need)
         {
             entries.remove(least);
         }
-        pack(&entries, width)
-    }
-
-    fn sections(&self) -> [Vec<Entry>; 3] {
-        let flow = self.traffic.flow.as_ref().map(|flow| self.of_flow(flow)).unwrap_or_default();
-        let mut all = [flow, [self.of_keys(), self.of_loads()].concat(), self.of_background()];
-        all.iter_mut().for_each(|section| section.retain(|entry| entry.row.width > 0.0));
-        all
-    }
-
-    fn of_flow(&self, flow: &Flow) -> Vec<Entry> {
-        let sample = match flow.one_in() {
-            1 => self.view.word("slower than life"),
-            many => self.view.say_number("1 in {n} requests, slower than life", many),
-        };
-        vec![self.cargo(Cargo::Write), self.cargo(Cargo::Read), Entry::remark(sample).needed()]
+        if room.size.height + 0.5 >= LINE {
+            let start = room.corner().moved(0.0, LINE / 2.0 - 1.0);
+            canvas.draw_all(line(&entries).shrunk_to(room.size.width).starting_at(start));
+        }
     }
 
     /// The signs that come and go. They stand last, so that no other entry moves.
@@ -131,18 +109,21 @@ impl Legend<'_, '_> {
         let dots = (drawn > 0 && all > 1).then(|| Entry::sign(dot, words));
         let hot = keys::hot_name(view, self.traffic)
             .filter(|_| !self.keys.has_name)
-            .map(|it| Entry::remark(it).needed());
+            .map(|it| Entry::text(it).needed());
         dots.into_iter().chain(self.keys.has_cross.then_some(failing)).chain(hot).collect()
     }
 
     fn of_loads(&self) -> Vec<Entry> {
         let Self { view, traffic: Traffic { demand, loads, .. }, .. } = self;
+        if let Some(utilization) = &self.traffic.utilization {
+            return self.of_utilization(utilization);
+        }
         let named = |label, load: Load| {
             let words = view.say(label, &[view.label(load.node), &share(load.served, demand.requests)]);
-            Entry::remark(words).needed()
+            Entry::text(words).needed()
         };
-        let mut entries = match (self.loads, extremes(view, loads)) {
-            (LoadLabels::Numbers, Some(_)) => vec![Entry::remark(view.word("% of requests served")).needed()],
+        match (self.loads, extremes(view, loads)) {
+            (LoadLabels::Numbers, Some(_)) => vec![Entry::text(view.word("% of requests served")).needed()],
             (LoadLabels::Absent, Some([busiest, idlest])) => {
                 vec![
                     named("busiest: {node} serves {share}", busiest),
@@ -150,25 +131,51 @@ impl Legend<'_, '_> {
                 ]
             }
             (LoadLabels::Worded, _) | (_, None) => Vec::new(),
+        }
+    }
+
+    /// The signs of the rims and queues that the nodes' labels do not explain, or else the busiest node.
+    fn of_utilization(&self, utilization: &Utilization) -> Vec<Entry> {
+        let view = self.view;
+        let Some(busiest) = Busy::busiest(&utilization.nodes) else { return Vec::new() };
+        let has_rims = self.traffic.queues.is_some();
+        let rim = |busy: Busy, words| {
+            Entry::sign(queues::rim(Circle::new(Point::default(), DOT + 0.8), 2.0, busy), words).needed()
         };
-        let covered =
-            |window: Span| Entry::remark(view.say("shares of the last {time}", &[&window.to_string()]));
-        entries.extend(demand.window.map(covered));
-        entries.extend(
-            is_uneven(view, loads).then(|| Entry::remark(view.word(label::LOAD_SLOWS_NONE)).needed()),
-        );
+        let [load, _] = overload::labels(view, busiest);
+        let mut entries = Vec::new();
+        if has_rims && self.loads != LoadLabels::Worded {
+            entries.push(rim(Busy { percent: 70, is_overloaded: false, ..busiest }, view.word("% busy")));
+            entries.extend(busiest.is_overloaded.then(|| rim(busiest, load.clone())));
+        }
+        if self.loads == LoadLabels::Absent && !(has_rims && busiest.is_overloaded) {
+            entries.push(
+                Entry::text(view.say("busiest: {node}, {share}", &[view.label(busiest.node), &load]))
+                    .needed(),
+            );
+        }
+        // While the workload runs, queues come and go with each event, and their sign would flicker with them.
+        if self
+            .traffic
+            .queues
+            .as_ref()
+            .is_some_and(|it| self.traffic.demand.window.is_some() || it.has_dots())
+        {
+            let dots = [-2.6, 2.6].map(|x| queues::dot(Point::new(x, 0.0), 2.0));
+            entries.push(Entry::sign(dots.into(), view.word("queued")).needed());
+        }
         entries
     }
 }
 
 impl Entry {
-    fn remark(words: String) -> Self {
-        Self { row: Row::text(words, LETTERING, Ink::Muted), has_sign: false, need: Need::Detail }
+    fn text(words: String) -> Self {
+        Self { row: Row::text(words, LETTERING, Ink::Muted), has_sign: false, need: Need::Sign }
     }
 
     /// An entry that is empty if the author has hidden its words.
     fn sign(marks: Vec<Mark>, words: String) -> Self {
-        let Self { row: words, .. } = Self::remark(words);
+        let Self { row: words, .. } = Self::text(words);
         let sign = (words.width > 0.0).then(|| Row::of_marks(marks, Size::new(SIGN, SIGN)));
         Self { row: Row::joined(sign.into_iter().chain([words]), 3.0), has_sign: true, need: Need::Sign }
     }
@@ -183,14 +190,12 @@ pub(super) fn room(dial: &Dial, picture: Size) -> Rect {
     Rect::between(Point::new(INSET, dial.size.height), Point::new(picture.width - INSET, picture.height))
 }
 
-/// The entries in their order, on lines of this width.
-fn pack(entries: &[Entry], width: f64) -> Vec<Row> {
-    let mut lines: Vec<Row> = Vec::new();
-    for Entry { row, has_sign, .. } in entries {
-        let begun = lines.pop_if(|line| line.width + APART + row.width <= width);
+/// The entries in their order. A small dot separates those without a sign.
+fn line(entries: &[Entry]) -> Row {
+    let parts = entries.iter().enumerate().flat_map(|(index, Entry { row, has_sign, .. })| {
         let dot = (!has_sign).then(|| Mark::circle(Point::default(), 1.0).fill(Ink::Muted));
-        let between = begun.is_some().then(|| Row::of_marks(Vec::from_iter(dot), Size::new(APART, SIGN)));
-        lines.push(Row::joined([begun, between, Some(row.clone())].into_iter().flatten(), 0.0));
-    }
-    lines
+        let between = (index > 0).then(|| Row::of_marks(Vec::from_iter(dot), Size::new(APART, SIGN)));
+        between.into_iter().chain([row.clone()])
+    });
+    Row::joined(parts, 0.0)
 }

@@ -1,11 +1,12 @@
-//! The load beside each node: its share of the requests, as a number above a gauge.
+//! The load beside each node: how busy it is or, without a capacity, its share of the requests above a gauge.
 
 use super::Traffic;
 use crate::draw::mark::{Ink, Lettering, Point};
 use crate::draw::parts::bar;
 use crate::draw::placer::Placer;
+use crate::facts::busy::Busy;
 use crate::facts::demand::Load;
-use crate::narration::{label, traffic::share};
+use crate::narration::{label, overload, traffic::share};
 use crate::views::common::dial::Dial;
 use crate::views::common::labels::{self, Form, NodeLabel};
 use crate::views::common::layout::Layout;
@@ -20,7 +21,7 @@ const LONGEST_GAUGE: f64 = 52.0;
 /// How the nodes' labels have their loads. All have the same form.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(in crate::views::ring) enum LoadLabels {
-    /// `serves 60 %`
+    /// `serves 60 %`, or `60 % busy`
     Worded,
     /// `60 %`
     Numbers,
@@ -59,14 +60,23 @@ pub(super) fn add(
     labels: &mut [NodeLabel],
     placer: &Placer,
 ) -> LoadLabels {
+    labels.iter_mut().for_each(|label| label.radius += traffic.rim(label.node) / 2.0);
     if !dial.around || dial.nodes > Layout::WITH_VALUES {
         return LoadLabels::Absent;
     }
     let plain: Vec<Vec<Form>> = labels.iter().map(|label| label.values.clone()).collect();
     for (form, gauge, side) in CHOICES {
         for (label, plain) in labels.iter_mut().zip(&plain) {
-            let Some(load) = traffic.loads.iter().find(|load| load.node == label.node) else { continue };
-            let row = row(view, dial, form, gauge, *load, traffic.demand.requests);
+            let row = match &traffic.utilization {
+                Some(utilization) => {
+                    utilization.of_node(label.node).map(|busy| busy_row(view, dial, form, busy))
+                }
+                None => {
+                    let load = traffic.loads.iter().find(|load| load.node == label.node);
+                    load.map(|load| row(view, dial, form, gauge, *load, traffic.demand.requests))
+                }
+            };
+            let Some(row) = row else { continue };
             let with_load = |values: &Form| Form::of(values.rows.iter().chain([&row]).cloned().collect());
             label.values = plain.iter().map(with_load).collect();
             label.keeps_outside = side != Side::Any;
@@ -80,6 +90,21 @@ pub(super) fn add(
     }
     labels.iter_mut().zip(plain).for_each(|(label, plain)| label.values = plain);
     LoadLabels::Absent
+}
+
+/// The row of a node that has a capacity. It has the same width for any load, so that no label moves during playback.
+fn busy_row(view: &View<'_>, dial: &Dial, form: LoadLabels, busy: Busy) -> Row {
+    let row = |busy: Busy| {
+        let [worded, short] = overload::labels(view, busy);
+        let words = if form == LoadLabels::Worded { worded } else { short };
+        Row::text(
+            words,
+            Lettering::plain(dial.small - 1.0),
+            if busy.is_overloaded { Ink::Alarm } else { Ink::Text },
+        )
+    };
+    let widest = [true, false].map(|is_overloaded| row(Busy { percent: 100, is_overloaded, ..busy }).width);
+    Row { width: widest[0].max(widest[1]), ..row(busy) }
 }
 
 /// A load's row. It has the same width for any share, so that no label moves during playback.

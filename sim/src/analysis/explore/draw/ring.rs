@@ -1,12 +1,15 @@
 //! Draws the random ring of a swarm scenario: placed tokens and keys, token counts, the shape of Merkle trees, preloaded data,
-//! and the routing of requests.
+//! the routing of requests, and the capacity of nodes.
 
-use crate::model::scenario::Scenario;
+use crate::model::act::Act;
+use crate::model::capacity::Capacity;
+use crate::model::scenario::{Scenario, Step, When};
+use crate::model::vocabulary::ConfigChange;
 use crate::model::workload::ClientRouting;
 use crate::support::rng::Rng;
 use ringside_core::merkle::Shape;
 use ringside_core::ring::RingOptions;
-use ringside_core::{Coordination, HintHolder, Key, ReadFanout, RuleSet, Value};
+use ringside_core::{Coordination, HintHolder, Key, ReadFanout, RuleSet, Span, Time, Value};
 
 /// The most keys that the steps of a drawn scenario use.
 const KEYS: u32 = 3;
@@ -71,4 +74,29 @@ pub(super) fn add_options(seed: u64, scenario: &mut Scenario) {
         }
     }
     scenario.setup.ring_options = ring;
+    draw_capacity(seed, scenario);
+}
+
+/// Gives one run in four a capacity that is low enough for its requests to wait, and sometimes changes it midway.
+fn draw_capacity(seed: u64, scenario: &mut Scenario) {
+    let mut rng = Rng::named(seed, "capacity");
+    if rng.below(4) > 0 {
+        return;
+    }
+    let timeouts = scenario
+        .steps
+        .iter()
+        .filter_map(|step| if let Act::Set(change) = &step.act { change.timeout } else { None });
+    let shortest = timeouts.fold(scenario.setup.config.timeout, Span::min);
+    let least = Capacity::least_within(shortest);
+    let capacity = |rng: &mut Rng| {
+        let units = (least << rng.below(4)).min(Capacity::MAX.into());
+        Capacity::of(u32::try_from(units).expect("it is at most the highest limit"))
+    };
+    scenario.setup.capacity = capacity(&mut rng);
+    if rng.below(3) == 0 {
+        let later = if rng.below(3) == 0 { Capacity::Unlimited } else { capacity(&mut rng) };
+        let act = Act::Set(ConfigChange { capacity: Some(later), ..ConfigChange::default() });
+        scenario.steps.push(Step { when: When::At(Time::from_micros(rng.below(1_000_000))), act, say: None });
+    }
 }

@@ -30,6 +30,7 @@ mod table;
 mod tests;
 
 use crate::check::guarantee::Fault;
+use crate::model::capacity::Capacity;
 pub use refutation::Refutation;
 pub use remedy::Remedy;
 pub use table::{Cell, Row};
@@ -131,7 +132,7 @@ impl Search {
     const MAX_NODES: usize = 32;
 
     /// A search of the founding members of this file's cluster with all fault classes, one writer, seed 0 and one thread.
-    /// Its steps and its data play no part.
+    /// Its steps, its data and its [capacity](Search::omitted_capacity) play no part.
     ///
     /// # Errors
     /// The cluster is too large or too busy to search.
@@ -144,7 +145,8 @@ impl Search {
                  replicas and two spare nodes per datacenter are enough"
             ));
         }
-        let mut setup = Setup { joiners: 0, names: setup.names[..nodes].to_vec(), ..setup.clone() };
+        let names = setup.names[..nodes].to_vec();
+        let mut setup = Setup { joiners: 0, names, capacity: Capacity::Unlimited, ..setup.clone() };
         setup.zones.retain(|(node, _)| node.index() < nodes);
         setup.centres.iter_mut().for_each(|centre| centre.nodes.retain(|node| node.index() < nodes));
         let waits = Waits::of(&setup);
@@ -163,6 +165,15 @@ impl Search {
             jobs: 1,
             cast: Cast::default(),
         })
+    }
+
+    /// The sentence that a search leaves out the capacity of this setup; `None` if it has none.
+    #[must_use]
+    pub fn omitted_capacity(setup: &Setup) -> Option<String> {
+        let units = setup.capacity.limit()?;
+        Some(format!(
+            "The search leaves out capacity = {units}. Overload would act like lost and late messages."
+        ))
     }
 
     /// Allows only these fault classes; an empty list allows all.

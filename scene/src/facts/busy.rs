@@ -1,0 +1,138 @@
+//! How busy the nodes are under a workload, if they have a capacity.
+
+use super::actions;
+use super::load::Schedule;
+use crate::View;
+use ringside_core::{NodeId, Span, Time};
+use ringside_sim::snapshot::Work;
+use ringside_sim::trace::{WorkFact, WorkRecord};
+use ringside_sim::traffic::Traffic;
+use ringside_sim::{Act, Capacity, NodeState, Recording, Slice};
+use std::ops::Range;
+
+const SECOND: Span = Span::from_secs(1);
+/// A picture of a workload that has ended stays, so it covers more time than a second, and depends less on chance.
+const AT_END: Span = Span::from_secs(3);
+
+/// The load of one node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Busy {
+    pub(crate) node: NodeId,
+    /// The share of the time for which it worked, from 0 to 100.
+    pub(crate) percent: u64,
+    pub(crate) is_overloaded: bool,
+}
+
+/// The loads at a moment of a workload, or at its end.
+pub(crate) struct Utilization {
+    /// The members that have not crashed.
+    pub(crate) nodes: Vec<Busy>,
+    /// The time that the shares cover.
+    pub(crate) times: Range<Time>,
+    /// How many units a full queue holds.
+    pub(crate) queue_length: usize,
+}
+
+impl Utilization {
+    /// While the workload sends, the shares are those of its last whole second, so that they change only once a second. `None`
+    /// without a workload or a capacity.
+    pub(crate) fn of(view: &View<'_>) -> Option<Self> {
+        let run = view.recording;
+        let sending = Schedule::shown(view)?.times();
+        let now = view.snapshot.at.min(sending.end);
+        let position = position_before(run, sending.end).min(view.position);
+        let capacity = run.trace().capacity_at(view.setup(), position);
+        capacity.limit()?;
+        let times = if now == sending.end {
+            earlier(now, AT_END).max(sending.start)..now
+        } else {
+            let end = whole_seconds(sending.start, now);
+            if end == sending.start { end..now } else { earlier(end, SECOND)..end }
+        };
+        let mut nodes = Busy::during(run, times.clone(), position);
+        nodes.iter_mut().for_each(|busy| busy.is_overloaded = false);
+        // Shedding counts for a second, so that it does not flicker. A backlog counts only while it lasts.
+        let mut has_shed = vec![false; nodes.len()];
+        for record in run.trace().work_between(position_before(run, earlier(now, SECOND)), position) {
+            let index = record.node.index();
+            has_shed[index] |= record.fact == WorkFact::Shed;
+            nodes[index].is_overloaded = has_shed[index] || record.is_overloaded;
+        }
+        nodes.retain(|busy| view.state(busy.node) != NodeState::Down && !view.has_left(busy.node));
+        nodes.iter_mut().for_each(|busy| busy.is_overloaded &= view.runs(busy.node));
+        Some(Self { nodes, times, queue_length: capacity.queue_length(view.snapshot.config.timeout) })
+    }
+
+    /// The requests a second in the covered time, and how many of them succeed. While some are pending, it gives those of a second
+    /// earlier. `None` until a second's requests have ended.
+    pub(crate) fn throughput(&self, traffic: &Traffic) -> Option<[usize; 2]> {
+        let Range { start, end } = self.times;
+        let micros = Some(end.since(start)).filter(|span| *span >= SECOND)?.as_micros();
+        let stretches =
+            [Span::ZERO, SECOND].into_iter().filter(|back| earlier(start, *back) + *back == start);
+        let mut all = stretches.map(|back| traffic.begun_within(earlier(start, back)..earlier(end, back)));
+        let counts = all.find(|counts| counts.pending == 0 && counts.all() > 0)?;
+        let per_second = |count: usize| ((count as u64 * SECOND.as_micros() + micros / 2) / micros) as usize;
+        Some([counts.all(), counts.ok + counts.stale].map(per_second))
+    }
+
+    pub(crate) fn of_node(&self, node: NodeId) -> Option<Busy> {
+        self.nodes.iter().copied().find(|busy| busy.node == node)
+    }
+}
+
+impl Busy {
+    /// Each node's load within a range of time, by [`NodeId`], as far as a position. A node counts as overloaded if it ever was.
+    pub(crate) fn during(run: &Recording, times: Range<Time>, position: u64) -> Vec<Self> {
+        let mut nodes: Vec<Self> =
+            run.setup().nodes().map(|node| Self { node, percent: 0, is_overloaded: false }).collect();
+        let mut worked = vec![0; nodes.len()];
+        for record in records(run, &times, position) {
+            nodes[record.node.index()].is_overloaded |= record.is_overloaded;
+            if let WorkFact::Done { nanos, .. } = record.fact {
+                worked[record.node.index()] += u64::from(nanos);
+            }
+        }
+        let nanos_per_percent = times.end.since(times.start).as_micros().max(1) * 10;
+        for (busy, nanos) in nodes.iter_mut().zip(worked) {
+            busy.percent = ((nanos + nanos_per_percent / 2) / nanos_per_percent).min(100);
+        }
+        nodes
+    }
+
+    /// The first of the nodes with the highest load.
+    pub(crate) fn busiest(nodes: &[Self]) -> Option<Self> {
+        nodes.iter().copied().rev().max_by_key(|busy| (busy.is_overloaded, busy.percent))
+    }
+}
+
+/// Whether the nodes have a capacity at any time of a story.
+pub(crate) fn has_capacity(run: &Recording) -> bool {
+    let sets_limit =
+        |act: &Act| matches!(act, Act::Set(change) if change.capacity.and_then(Capacity::limit).is_some());
+    run.setup().capacity.limit().is_some() || actions(run).any(sets_limit)
+}
+
+/// Whether a message or a request waits in a node's queue.
+pub(crate) fn is_queued(view: &View<'_>, node: NodeId, work: Work) -> bool {
+    view.snapshot.nodes.get(node.index()).is_some_and(|node| node.queue.contains(&work))
+}
+
+/// The last moment up to `now` that is a whole number of seconds after `start`.
+pub(crate) fn whole_seconds(start: Time, now: Time) -> Time {
+    start + Span::from_secs(now.since(start).as_micros() / SECOND.as_micros())
+}
+
+pub(crate) const fn earlier(time: Time, by: Span) -> Time {
+    Time::from_micros(time.as_micros().saturating_sub(by.as_micros()))
+}
+
+fn records<'a>(run: &'a Recording, times: &Range<Time>, position: u64) -> Slice<'a, WorkRecord> {
+    let [from, to] = [times.start, times.end].map(|time| position_before(run, time));
+    run.trace().work_between(from, to.min(position))
+}
+
+/// The number of events before a time.
+fn position_before(run: &Recording, time: Time) -> u64 {
+    run.trace().events().partition_point(|event| event.at < time) as u64
+}

@@ -1,0 +1,157 @@
+//! Whether overload explains a workload's failed or slow requests, and what overloads the nodes.
+
+use super::busy::{Busy, earlier, whole_seconds};
+use super::load::{Schedule, begun_workloads, shown_since};
+use super::situation::has_plain_quorums;
+use crate::View;
+use ringside_core::order::by_number;
+use ringside_core::{Key, NodeId, Quorum, Span, Time};
+use ringside_sim::{Op, Slice, Trace, Workload};
+use std::ops::Range;
+
+const SECOND: Span = Span::from_secs(1);
+/// The slow requests are the slowest one in this many of those that succeed.
+const SLOW_ONE_IN: usize = 10;
+/// A node that is busy for at most this many per cent of the time has capacity to spare.
+const SPARE: u64 = 80;
+
+/// Overloaded nodes that have done harm to requests.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Overload {
+    pub(crate) nodes: Vec<NodeId>,
+    /// How many requests have failed because of it. If none has, the slow ones have spent most of their time in queues.
+    pub(crate) failures: usize,
+    pub(crate) source: Source,
+}
+
+/// What overloads the nodes. A source is named only if the work that it must cause exceeds the capacity.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Source {
+    /// The requests for this key alone exceed the `capacity` of its replicas.
+    HotKey {
+        key: Key,
+        capacity: u64,
+    },
+    /// The requests exceed the capacity of all running nodes together, however they are spread.
+    SmallCluster {
+        rate: u64,
+        /// The number of replicas that each request goes to; `None` if gets go to fewer than puts.
+        copies: Option<u64>,
+        nodes: usize,
+        capacity: u64,
+    },
+    /// Neither is certain, and other nodes have capacity to spare.
+    UnevenLoad,
+    Unknown,
+}
+
+impl Overload {
+    /// The overload in the current second of a running workload and in the one before it, among the requests since a position.
+    pub(crate) fn now(view: &View<'_>, since: u64) -> Option<Self> {
+        view.snapshot.capacity.limit()?;
+        let start = Schedule::shown(view)?.times().start;
+        let now = view.snapshot.at;
+        let from = earlier(whole_seconds(start, now), SECOND).max(view.trace().time_of(since));
+        Self::during(view, from..now + Span::from_micros(1))
+    }
+
+    /// The overload of all counted requests. Its nodes and its source are those of the first second that was at least half as bad
+    /// as the worst, by the failures or else by the waits. Later seconds may already show a cure.
+    pub(crate) fn so_far(view: &View<'_>) -> Option<Self> {
+        let trace = view.trace();
+        trace.work_between(shown_since(view), view.position).iter().find(|work| work.is_overloaded)?;
+        let start = Schedule::shown(view)?.times().start;
+        let all = begun_during(view, &(start..view.snapshot.at + Span::from_micros(1)));
+        let mut seconds: Vec<(Time, usize, u64)> = Vec::new();
+        for op in all.iter().filter(|op| op.end_by(view.position).is_some()) {
+            let second = whole_seconds(start, op.start);
+            let (_, failures, waits) = seconds.pop_if(|(last, ..)| *last == second).unwrap_or_default();
+            let has_failed = trace.overload(view.setup(), op).is_some();
+            seconds.push((second, failures + usize::from(has_failed), waits + waited(trace, op)));
+        }
+        let failures = seconds.iter().map(|(_, failures, _)| failures).sum();
+        let harm =
+            |(_, failed, waits): &(Time, usize, u64)| if failures > 0 { *failed as u64 } else { *waits };
+        let worst = seconds.iter().map(harm).max()?;
+        seconds.iter().filter(|second| 2 * harm(second) >= worst).find_map(|(second, ..)| {
+            let times = *second..*second + SECOND;
+            let position = begun_during(view, &times).last()?.start_at;
+            let then = View { snapshot: &view.recording.snapshot(position), ..*view };
+            Some(Self { failures, ..Self::during(&then, times)? })
+        })
+    }
+
+    /// The overload of the requests that began within a range of time. The view's snapshot is of that time.
+    fn during(view: &View<'_>, times: Range<Time>) -> Option<Self> {
+        let trace = view.trace();
+        let ops = begun_during(view, &times);
+        let ended = || ops.iter().filter(|op| op.end_by(view.position).is_some());
+        let loads = Busy::during(view.recording, times.clone(), view.position);
+        let mut nodes: Vec<NodeId> = loads.iter().filter(|it| it.is_overloaded).map(|it| it.node).collect();
+        let mut failures = 0;
+        for overload in ended().filter_map(|op| trace.overload(view.setup(), op)) {
+            failures += 1;
+            nodes.extend(overload.nodes().filter(|node| !nodes.contains(node)).collect::<Vec<_>>());
+        }
+        nodes.sort_unstable();
+        nodes.dedup();
+        if failures == 0 && (nodes.is_empty() || !have_slow_ones_waited(trace, ended())) {
+            return None;
+        }
+        let is_member = |node: NodeId| view.runs(node) && view.snapshot.plan.has(node);
+        let has_spare =
+            loads.iter().any(|it| is_member(it.node) && !nodes.contains(&it.node) && it.percent <= SPARE);
+        let otherwise = if has_spare { Source::UnevenLoad } else { Source::Unknown };
+        Some(Self { nodes, failures, source: Source::of(view, ops).unwrap_or(otherwise) })
+    }
+}
+
+impl Source {
+    /// The source that the rate of the latest requests proves, if any.
+    fn of(view: &View<'_>, ops: Slice<'_, Op>) -> Option<Self> {
+        let now = view.snapshot;
+        let capacity = u64::from(now.capacity.limit()?);
+        let rate = Schedule::shown(view)?.rate_at(ops.last()?.start);
+        let members = now.plan.members();
+        let replicas = u64::from(now.replicas()).min(members.len() as u64);
+        let reads_all = has_plain_quorums(view) && !now.config.reads_only_needed();
+        let units = |op: &Op| if op.kind.is_write() || reads_all { replicas } else { 1 };
+        // The sample gives the mix of requests, and the schedule their rate.
+        let exceeds = |units: u64, nodes: u64| rate * units > nodes * capacity * ops.len() as u64;
+        let likeliest =
+            begun_workloads(view.trace(), view.position).flat_map(Workload::keys_by_chance).next()?;
+        if exceeds(ops.iter().filter(|op| op.key == likeliest).map(units).sum(), replicas) {
+            return Some(Self::HotKey { key: likeliest, capacity });
+        }
+        // The work of a replica that has stopped falls to other nodes only if they stand in for it.
+        let nodes = members.iter().filter(|node| view.runs(**node)).count();
+        let has_fallbacks = now.config.quorum == Quorum::Sloppy && reads_all && nodes as u64 >= replicas;
+        let does_all_work = !now.is_split() && (nodes == members.len() || has_fallbacks);
+        (does_all_work && exceeds(ops.iter().map(units).sum(), nodes as u64)).then(|| Self::SmallCluster {
+            rate,
+            copies: reads_all.then_some(replicas),
+            nodes,
+            capacity,
+        })
+    }
+}
+
+fn begun_during<'a>(view: &View<'a>, times: &Range<Time>) -> Slice<'a, Op> {
+    let begun = view.begun();
+    let index = |time: Time| begun.partition_point(|op| op.start < time);
+    begun.range(index(times.start)..index(times.end))
+}
+
+/// The µs that a successful request has spent in queues; 0 for a failed one.
+fn waited(trace: &Trace, op: &Op) -> u64 {
+    if op.failure().is_some() { 0 } else { trace.waits(op).iter().map(|wait| wait.span.as_micros()).sum() }
+}
+
+/// Whether most of the slow requests have spent most of their time in queues.
+fn have_slow_ones_waited<'a>(trace: &Trace, ended: impl Iterator<Item = &'a Op>) -> bool {
+    let took = |op: &Op| op.end.as_ref().map_or(0, |end| end.at.since(op.start).as_micros());
+    let mut succeeded: Vec<&Op> = ended.filter(|op| op.failure().is_none()).collect();
+    by_number(&mut succeeded, |op| u64::MAX - took(op));
+    succeeded.truncate(succeeded.len().div_ceil(SLOW_ONE_IN));
+    2 * succeeded.iter().filter(|op| 2 * waited(trace, op) > took(op)).count() > succeeded.len()
+}

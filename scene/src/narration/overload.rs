@@ -1,0 +1,139 @@
+//! Sentences and labels about nodes that have a capacity: how busy they are, what waits for them, and what they shed.
+
+use super::narrate::Sentence;
+use super::text::{self, counted, grouped};
+use crate::View;
+use crate::facts::busy::{Busy, Utilization};
+use crate::facts::overload::{Overload, Source};
+use ringside_core::NodeId;
+use ringside_sim::check::words;
+use ringside_sim::trace::Wait;
+use ringside_sim::{Failure, Op};
+
+pub(crate) const HAS_PASSED: &str = "Overload made some requests fail, and has passed.";
+
+/// The caption of a running workload. It names no node, since those near their limit keep changing.
+pub(crate) fn live(overload: &Overload) -> Sentence {
+    let harm = if overload.failures > 0 { "some requests fail" } else { "requests wait in queues" };
+    let number = |number: u64| grouped(number as usize);
+    match overload.source {
+        Source::HotKey { ref key, capacity } => Sentence::new(
+            format!("The hot key {} overloads its replicas, so {harm}.", text::brief(key.as_str())),
+            format!(
+                "It alone needs more than a node’s {} a second, so more nodes would not help.",
+                number(capacity)
+            ),
+        ),
+        Source::SmallCluster { rate, copies, nodes, capacity } => {
+            let supply = format!("{} can do {}", counted(nodes, "node"), number(capacity * nodes as u64));
+            let rest = match copies {
+                Some(1) | None => {
+                    format!("{} reads and writes a second, and the requests need more.", supply)
+                }
+                Some(copies) => format!(
+                    "{} requests a second, each to {copies} replicas, are {} reads and writes; {supply}.",
+                    number(rate),
+                    number(rate * copies)
+                ),
+            };
+            Sentence::new(format!("The cluster is too small, so {harm}."), rest)
+        }
+        Source::UnevenLoad => {
+            Sentence::new(format!("Not every node keeps up, so {harm}."), "Others have capacity to spare.")
+        }
+        Source::Unknown => Sentence::new(format!("Not every node keeps up, so {harm}."), ""),
+    }
+}
+
+/// What overload has done to a workload's requests, of which `failed` have failed.
+pub(crate) fn so_far(view: &View<'_>, overload: &Overload, failed: usize) -> String {
+    let nodes = text::few(view, &overload.nodes);
+    let source = match &overload.source {
+        Source::HotKey { key, .. } => {
+            format!("the hot key {} was too much for its replicas", text::brief(key.as_str()))
+        }
+        Source::SmallCluster { rate, nodes, .. } => {
+            let were = if *nodes == 1 { "was" } else { "were" };
+            format!(
+                "{} {were} too few for {} requests a second",
+                counted(*nodes, "node"),
+                grouped(*rate as usize)
+            )
+        }
+        Source::UnevenLoad => format!("{nodes} could not keep up, while others had capacity to spare"),
+        Source::Unknown => format!("{nodes} could not keep up"),
+    };
+    match overload.failures {
+        0 => format!("Overload made requests wait in queues: {source}."),
+        1 if failed == 1 => format!("Overload caused the failure: {source}."),
+        all if all == failed => format!("Overload caused the failures: {source}."),
+        some => format!("Overload caused {} of the failures: {source}.", grouped(some)),
+    }
+}
+
+/// How overload made a request fail after a node had accepted it; `None` if it did not.
+pub(crate) fn of_failure(view: &View<'_>, op: &Op) -> Option<String> {
+    let overload =
+        view.trace().overload(view.setup(), op).filter(|_| op.failure() != Some(Failure::Overloaded))?;
+    let what = words::unserved(op);
+    let were = if overload.shed.len() == 1 { "was" } else { "were" };
+    let shed = (!overload.shed.is_empty()).then(|| {
+        text::of_node(format!("{} {were} overloaded, and shed the {what}.", text::few(view, &overload.shed)))
+    });
+    let late = overload.late.first().map(|wait| {
+        format!("The {what} waited {} in the queue of {}.", text::rounded(wait.span), view.name(wait.node))
+    });
+    Some(shed.into_iter().chain(late).collect::<Vec<_>>().join(" "))
+}
+
+/// Where and for how long a `subject`, such as `put`, waited in queues; `None` if it did not.
+pub(crate) fn of_waits(view: &View<'_>, subject: &str, waits: &[Wait]) -> Option<String> {
+    let clause =
+        |wait: &Wait| format!("{} in the queue of {}", text::rounded(wait.span), view.name(wait.node));
+    (!waits.is_empty())
+        .then(|| format!("The {subject} waited {}.", text::list(waits.iter().map(clause).collect())))
+}
+
+/// Why the unit that has just joined a node's queue waits.
+pub(crate) fn of_queue(view: &View<'_>, node: NodeId) -> String {
+    let name = view.name(node);
+    match view.snapshot.nodes[node.index()].queue.len() {
+        0 | 1 => format!("{name} is busy, and takes it next."),
+        length => {
+            format!("{name} is busy, and has {} of work to do first.", counted(length - 1, "more unit"))
+        }
+    }
+}
+
+/// A node's load as a label, and its short form.
+pub(crate) fn labels(view: &View<'_>, busy: Busy) -> [String; 2] {
+    let share = format!("{} %", busy.percent);
+    if busy.is_overloaded {
+        let word = view.word("overloaded");
+        let marked = |words: &str| if word.is_empty() { String::new() } else { format!("✕ {words}") };
+        [marked(&word), marked(&share)]
+    } else {
+        [view.say("{share} busy", &[&share]), share]
+    }
+}
+
+/// The text alternative of the nodes' rims and queues.
+pub(crate) fn of_utilization(view: &View<'_>, utilization: &Utilization) -> Option<String> {
+    /// In a larger cluster, only the busiest node is named.
+    const MOST_NAMED: usize = 12;
+    let named = |busy: &Busy| {
+        let load = if busy.is_overloaded { "overloaded".to_owned() } else { format!("{} %", busy.percent) };
+        match view.snapshot.nodes[busy.node.index()].queue.len() {
+            0 => format!("{} {load}", view.name(busy.node)),
+            queued => format!("{} {load} with {} queued", view.name(busy.node), grouped(queued)),
+        }
+    };
+    let Utilization { nodes, times, .. } = utilization;
+    let busiest = Busy::busiest(nodes)?;
+    let covered = text::rounded(times.end.since(times.start));
+    Some(if nodes.len() > MOST_NAMED {
+        format!("Busiest, in the last {covered}: {}.", named(&busiest))
+    } else {
+        format!("Busy, in the last {covered}: {}.", nodes.iter().map(named).collect::<Vec<_>>().join(", "))
+    })
+}

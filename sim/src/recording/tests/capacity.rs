@@ -1,0 +1,175 @@
+//! Nodes with a capacity: what waits, what is shed, and what a fault does to a queue.
+
+use crate::check::guarantee::Threat;
+use crate::check::warnings::warnings;
+use crate::history::trace::{Failure, Loss, What, WorkFact};
+use crate::model::act::Act;
+use crate::model::capacity::Capacity;
+use crate::model::claim::Claim;
+use crate::model::scenario::ScenarioFile;
+use crate::model::vocabulary::ConfigChange;
+use crate::recording::Recording;
+use crate::share::link::FileLink;
+use ringside_core::{Span, Time};
+
+/// One node, whose queue holds four units of 25 ms each.
+const ALONE: &str = "nodes = 1, n = 1, r = 1, w = 1, capacity = 40";
+
+fn file(cluster: &str, steps: &str) -> Result<ScenarioFile, String> {
+    let text = format!("ringside = 2\ncluster = {{ {cluster} }}\nnetwork.delay = '1ms'\nstep = [{steps}]");
+    ScenarioFile::parse(&text).map_err(|error| error.message)
+}
+
+fn run(cluster: &str, steps: &str) -> Recording {
+    let mut run = Recording::open(file(cluster, steps).expect("the scenario is valid"), Vec::new());
+    run.run_to_end();
+    run
+}
+
+/// This many gets at once, through A.
+fn gets(count: usize, at: &str) -> String {
+    format!("{{ at = '{at}', get = {{ key = 'k', via = 'A' }} }},").repeat(count)
+}
+
+/// When each request ended, in ms, or its failure.
+fn ends(run: &Recording) -> Vec<Result<u64, Failure>> {
+    let ends = run.trace().requests().iter().filter_map(|op| op.end.as_ref());
+    ends.map(|end| end.failure.map_or(Ok(end.at.as_micros() / 1_000), Err)).collect()
+}
+
+fn units(run: &Recording) -> usize {
+    let work = run.trace().work_between(0, run.len());
+    work.iter().filter(|work| matches!(work.fact, WorkFact::Done { .. })).count()
+}
+
+#[test]
+fn work_waits_in_order_and_what_exceeds_the_queue_is_shed() {
+    let run = run(ALONE, &gets(6, "0ms"));
+    assert_eq!(ends(&run), [Ok(0), Ok(25), Ok(50), Ok(75), Ok(100), Err(Failure::Overloaded)]);
+    let count = |is: fn(&What) -> bool| run.trace().events().iter().filter(|it| is(&it.what)).count();
+    assert_eq!(count(|what| matches!(what, What::RequestQueued(..))), 4);
+    assert_eq!(count(|what| matches!(what, What::RequestShed(..))), 1);
+    let shed = run.trace().requests().last().unwrap();
+    assert_eq!(shed.error_by(run.len(), run.setup()).unwrap(), "node A is overloaded");
+    let said = warnings(&run, &run.snapshot(run.len())).join(" ");
+    assert!(said.contains("failed because of overload: A had a full queue and shed it."), "{said}");
+}
+
+#[test]
+fn a_request_costs_one_unit_for_each_replica_whichever_node_is_asked() {
+    for via in ["A", "B", "C", "D", "E"] {
+        for request in ["get = { key = 'k'", "put = { key = 'k', value = 'v'"] {
+            let run = run("capacity = 100", &format!("{{ {request}, via = '{via}' }} }}"));
+            assert_eq!(units(&run), 3, "{request} through {via}");
+        }
+    }
+}
+
+#[test]
+fn preloading_is_free() {
+    let file =
+        ScenarioFile::parse("ringside = 2\ndata = { a = '1', b = '2' }\ncluster.capacity = 20").unwrap();
+    let mut run = Recording::open(file, Vec::new());
+    run.run_to_end();
+    assert_eq!(units(&run), 0);
+    assert_eq!(run.snapshot(0).nodes.iter().map(|node| node.store.len()).sum::<usize>(), 6);
+}
+
+#[test]
+fn a_high_capacity_is_not_rounded_to_whole_microseconds() {
+    let run = run("nodes = 1, n = 1, r = 1, w = 1, capacity = 400000", &gets(401, "0ms"));
+    assert_eq!(run.trace().requests().last().unwrap().end.as_ref().unwrap().at, Time::from_micros(1_000));
+}
+
+#[test]
+fn a_crash_loses_the_queue() {
+    let steps =
+        gets(3, "0ms") + "{ at = '10ms', crash = 'A' }, { at = '11ms', restart = 'A' }," + &gets(1, "12ms");
+    let unanswered = Err(Failure::Unanswered(Span::from_millis(500)));
+    assert_eq!(ends(&run(ALONE, &steps)), [Ok(0), unanswered, unanswered, Ok(12)]);
+}
+
+#[test]
+fn a_resumed_node_works_through_its_queue_and_then_its_backlog() {
+    let steps = gets(2, "0ms")
+        + "{ at = '10ms', pause = 'A' },"
+        + &gets(5, "20ms")
+        + "{ at = '100ms', resume = 'A' }";
+    let expected = [Ok(0), Ok(100), Ok(125), Ok(150), Ok(175), Ok(200), Err(Failure::Overloaded)];
+    assert_eq!(ends(&run(ALONE, &steps)), expected);
+}
+
+#[test]
+fn lifting_the_limit_drains_the_queue() {
+    let steps = gets(4, "0ms") + "{ at = '10ms', set = { capacity = 'none' } }," + &gets(2, "30ms");
+    assert_eq!(ends(&run(ALONE, &steps)), [0, 25, 25, 25, 30, 30].map(Ok));
+}
+
+#[test]
+fn overload_is_the_cause_only_of_requests_that_would_have_succeeded_without_it() {
+    let cluster = "nodes = 3, capacity = 20, quorum = 'strict', r = 1, w = 3, failure_detector = 'off'";
+    let steps = |fault: &str| {
+        let crowd = "{ at = '1ms', get = { key = 'k', via = 'B' } },".repeat(3);
+        format!("{fault} {crowd} {{ at = '1ms', put = {{ id = 'w', key = 'k', value = 'v', via = 'A' }} }}")
+    };
+    let is_blamed = |run: Recording| {
+        let put = run.trace().op_named("w").unwrap();
+        let was_shed = |id| run.trace().message(id).fate.is_some_and(|fate| fate.lost == Some(Loss::Shed));
+        assert!(put.failure().is_some() && put.sent.iter().copied().any(was_shed));
+        run.trace().overload(run.setup(), put).is_some()
+    };
+    assert!(is_blamed(run(cluster, &steps(""))));
+    assert!(!is_blamed(run(cluster, &steps("{ at = '0ms', crash = 'C' },"))));
+}
+
+#[test]
+fn a_shed_write_that_would_not_have_counted_is_no_cause() {
+    // The key's replicas are B, C and D, and A is their only fallback.
+    let ring = "\nring = { tokens = { A = 10, B = 30, C = 50, D = 70 }, keys = { k = 20, j = 5 } }";
+    let crowd = "{ at = '126ms', get = { key = 'j', via = 'A' } },".repeat(4);
+    let text = format!(
+        "ringside = 2\ncluster = {{ capacity = 20, quorum = 'strict', w = 3 }}{ring}\nnetwork.delay = '1ms'\nstep = [
+         {{ at = '0ms', crash = 'C' }}, {{ at = '1ms', put = {{ id = 'w', key = 'k', value = 'v', via = 'B' }} }}, {crowd}]"
+    );
+    let mut run = Recording::open(ScenarioFile::parse(&text).unwrap(), Vec::new());
+    run.run_to_end();
+    let put = run.trace().op_named("w").unwrap();
+    let was_shed = |id| run.trace().message(id).fate.is_some_and(|fate| fate.lost == Some(Loss::Shed));
+    assert!(put.failure().is_some() && put.sent.iter().copied().any(was_shed));
+    assert_eq!(run.trace().overload(run.setup(), put), None);
+}
+
+#[test]
+fn overload_is_an_exception_to_a_guarantee_that_needs_messages_in_time() {
+    let cluster =
+        |capacity| format!("{ALONE}, quorum = 'strict', read_repair = 'blocking'").replace("40", capacity);
+    let overload = |capacity, count, property| {
+        let run = run(&cluster(capacity), &gets(count, "0ms"));
+        let guarantee = run.guarantee(property, &run.snapshot(run.len()));
+        guarantee.risks.iter().find(|risk| risk.threat == Threat::Overload).map(|risk| risk.has_occurred)
+    };
+    assert_eq!(overload("40", 2, Claim::Linearizable), Some(false));
+    assert_eq!(overload("40", 6, Claim::Linearizable), Some(true));
+    assert_eq!(overload("'none'", 6, Claim::Linearizable), None);
+    assert_eq!(overload("40", 6, Claim::FreshReads), None);
+}
+
+#[test]
+fn a_capacity_that_is_too_low_for_the_timeout_is_refused_wherever_it_is_set() {
+    let advice = "make timeout at least 264 ms, or capacity at least 20";
+    assert!(file("capacity = 19", "").unwrap_err().contains(advice));
+    assert!(file("", "{ set = { capacity = 19 } }").unwrap_err().contains(advice));
+    assert!(file("capacity = 20", "{ set = { timeout = '100ms' } }").unwrap_err().contains("at least 50"));
+    assert!(file("capacity = 0", "").unwrap_err().contains("or \"none\""));
+    let run = run("capacity = 20", "");
+    let shorter = ConfigChange { timeout: Some(Span::from_millis(100)), ..ConfigChange::default() };
+    assert!(run.admit(0, &Act::Set(shorter)).unwrap_err().contains("at least 50"));
+}
+
+#[test]
+fn a_capacity_is_kept_in_a_file_and_in_a_link() {
+    let file = file("capacity = 200", "{ set = { capacity = 'none' } }").unwrap();
+    assert_eq!(file.setup().capacity, Capacity::of(200));
+    assert_eq!(ScenarioFile::parse(&file.to_toml()).unwrap(), file);
+    assert_eq!(FileLink::parse(&FileLink::to(file.clone()).to_text()).unwrap().file, file);
+}
