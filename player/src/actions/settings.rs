@@ -8,6 +8,7 @@ use ringside_sim::{Act, ConfigChange};
 
 /// A new value of one control.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[allow(clippy::large_enum_variant, reason = "there is one value for each move of a control")]
 pub enum Setting {
     /// N, R or W. R and W never exceed N.
     Quorum(Quorum, u32),

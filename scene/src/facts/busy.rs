@@ -21,10 +21,13 @@ pub(crate) struct Busy {
     /// The share of the time for which it worked, from 0 to 100.
     pub(crate) percent: u64,
     pub(crate) is_overloaded: bool,
+    /// The units in its queue.
+    pub(crate) queued: usize,
 }
 
-/// The loads at a moment of a workload, or at its end.
+/// The loads at a moment of a workload. Afterwards they stay those of its end, since an idle cluster would say nothing about it.
 pub(crate) struct Utilization {
+    pub(crate) has_ended: bool,
     /// The members that have not crashed.
     pub(crate) nodes: Vec<Busy>,
     /// The time that the shares cover.
@@ -43,7 +46,8 @@ impl Utilization {
         let position = position_before(run, sending.end).min(view.position);
         let capacity = run.trace().capacity_at(view.setup(), position);
         capacity.limit()?;
-        let times = if now == sending.end {
+        let has_ended = now == sending.end;
+        let times = if has_ended {
             earlier(now, AT_END).max(sending.start)..now
         } else {
             let end = whole_seconds(sending.start, now);
@@ -57,23 +61,38 @@ impl Utilization {
             let index = record.node.index();
             has_shed[index] |= record.fact == WorkFact::Shed;
             nodes[index].is_overloaded = has_shed[index] || record.is_overloaded;
+            nodes[index].queued = record.queued as usize;
+        }
+        // A pause, a crash and expired work leave no record.
+        for (busy, node) in nodes.iter_mut().zip(&view.snapshot.nodes).filter(|_| !has_ended) {
+            busy.queued = node.queue.len();
         }
         nodes.retain(|busy| view.state(busy.node) != NodeState::Down && !view.has_left(busy.node));
         nodes.iter_mut().for_each(|busy| busy.is_overloaded &= view.runs(busy.node));
-        Some(Self { nodes, times, queue_length: capacity.queue_length(view.snapshot.config.timeout) })
+        Some(Self {
+            has_ended,
+            nodes,
+            times,
+            queue_length: capacity.queue_length(view.snapshot.config.timeout),
+        })
     }
 
     /// The requests a second in the covered time, and how many of them succeed. While some are pending, it gives those of a second
     /// earlier. `None` until a second's requests have ended.
-    pub(crate) fn throughput(&self, traffic: &Traffic) -> Option<[usize; 2]> {
+    pub(crate) fn throughput(&self, view: &View<'_>, traffic: &Traffic) -> Option<[usize; 2]> {
+        /// A count this near the scheduled rate differs only by the requests at the edges of the covered time.
+        const EDGES: u64 = 2;
         let Range { start, end } = self.times;
-        let micros = Some(end.since(start)).filter(|span| *span >= SECOND)?.as_micros();
-        let stretches =
-            [Span::ZERO, SECOND].into_iter().filter(|back| earlier(start, *back) + *back == start);
-        let mut all = stretches.map(|back| traffic.begun_within(earlier(start, back)..earlier(end, back)));
-        let counts = all.find(|counts| counts.pending == 0 && counts.all() > 0)?;
-        let per_second = |count: usize| ((count as u64 * SECOND.as_micros() + micros / 2) / micros) as usize;
-        Some([counts.all(), counts.ok + counts.stale].map(per_second))
+        let length = Some(end.since(start)).filter(|span| *span >= SECOND)?;
+        let starts = [Some(start), (start >= Time::ZERO + SECOND).then(|| earlier(start, SECOND))];
+        let mut all =
+            starts.into_iter().flatten().map(|start| (start, traffic.begun_within(start..start + length)));
+        let (start, counts) = all.find(|(_, counts)| counts.pending == 0 && counts.all() > 0)?;
+        let counted = counts.all() as u64 * SECOND.as_micros() / length.as_micros();
+        let scheduled = Schedule::shown(view)?.rate_at(start + Span::from_micros(length.as_micros() / 2));
+        let rate = if counted.abs_diff(scheduled) <= EDGES { scheduled } else { counted };
+        let successes = rate * (counts.ok + counts.stale) as u64 / counts.all() as u64;
+        Some([rate, successes].map(|count| count as usize))
     }
 
     pub(crate) fn of_node(&self, node: NodeId) -> Option<Busy> {
@@ -84,8 +103,11 @@ impl Utilization {
 impl Busy {
     /// Each node's load within a range of time, by [`NodeId`], as far as a position. A node counts as overloaded if it ever was.
     pub(crate) fn during(run: &Recording, times: Range<Time>, position: u64) -> Vec<Self> {
-        let mut nodes: Vec<Self> =
-            run.setup().nodes().map(|node| Self { node, percent: 0, is_overloaded: false }).collect();
+        let mut nodes: Vec<Self> = run
+            .setup()
+            .nodes()
+            .map(|node| Self { node, percent: 0, is_overloaded: false, queued: 0 })
+            .collect();
         let mut worked = vec![0; nodes.len()];
         for record in records(run, &times, position) {
             nodes[record.node.index()].is_overloaded |= record.is_overloaded;

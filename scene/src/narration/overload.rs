@@ -123,14 +123,15 @@ pub(crate) fn of_utilization(view: &View<'_>, utilization: &Utilization) -> Opti
     const MOST_NAMED: usize = 12;
     let named = |busy: &Busy| {
         let load = if busy.is_overloaded { "overloaded".to_owned() } else { format!("{} %", busy.percent) };
-        match view.snapshot.nodes[busy.node.index()].queue.len() {
+        match busy.queued {
             0 => format!("{} {load}", view.name(busy.node)),
             queued => format!("{} {load} with {} queued", view.name(busy.node), grouped(queued)),
         }
     };
     let Utilization { nodes, times, .. } = utilization;
     let busiest = Busy::busiest(nodes)?;
-    let covered = text::rounded(times.end.since(times.start));
+    let of = if utilization.has_ended { " of the workload" } else { "" };
+    let covered = text::rounded(times.end.since(times.start)) + of;
     Some(if nodes.len() > MOST_NAMED {
         format!("Busiest, in the last {covered}: {}.", named(&busiest))
     } else {

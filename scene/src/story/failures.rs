@@ -2,10 +2,11 @@
 
 use crate::View;
 use crate::facts::belief::Beliefs;
+use crate::facts::delivery::sent;
 use crate::narration::narrate::Sentence;
 use crate::narration::{close_up, overload, text, wording};
-use ringside_sim::Failure;
-use ringside_sim::Op;
+use ringside_core::Kind;
+use ringside_sim::{Failure, Loss, MessageRecord, Op};
 
 pub(super) fn failed(view: &View<'_>, op: &Op) -> Sentence {
     // No choice of replicas makes a client go without any answer.
@@ -21,6 +22,17 @@ pub(super) fn failed(view: &View<'_>, op: &Op) -> Sentence {
 pub(super) fn timed_out(view: &View<'_>, op: &Op) -> Sentence {
     Sentence::new(format!("The {} timed out.", op.kind.name()), cause(view, op))
         .and(&earlier_causes(view, op))
+}
+
+/// Whether a write that has timed out may yet be stored.
+pub(super) fn prospect(view: &View<'_>, op: &Op) -> &'static str {
+    let was_shed = |forward: &MessageRecord| forward.fate.is_some_and(|fate| fate.lost == Some(Loss::Shed));
+    let mut forwards = sent(view, op, Kind::Forward).peekable();
+    if forwards.peek().is_some() && forwards.all(was_shed) {
+        "No node has it, but the client cannot know that."
+    } else {
+        "It may still take effect."
+    }
 }
 
 /// Why a request has failed, as a clause.

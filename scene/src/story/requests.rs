@@ -91,7 +91,7 @@ fn progress(view: &View<'_>, op: &Op, after: &str) -> Sentence {
     match reply {
         Reply::Failed => failures::failed(view, op),
         Reply::TimedOut => failures::timed_out(view, op)
-            .and(&discarded(view, op).unwrap_or_else(|| "It may still take effect.".to_owned()))
+            .and(&discarded(view, op).unwrap_or_else(|| failures::prospect(view, op).to_owned()))
             .and(&hints(view, op))
             .and(&missed(view, op)),
         Reply::Written(_) => written(view, op, end, after),

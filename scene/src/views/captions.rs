@@ -9,9 +9,11 @@ use super::{gossip, merkle, rebalancing};
 use crate::View;
 use crate::facts::client::standing_failures;
 use crate::facts::loss::Loss;
+use crate::facts::overload::Overload;
 use crate::facts::{is_uneventful, wait};
 use crate::narration::markdown::Styled;
 use crate::narration::narrate::{self, Sentence};
+use crate::narration::overload;
 use crate::narration::{label, shortfalls, text, traffic};
 use crate::story::path::{self, Phase};
 use crate::story::violation::Violation;
@@ -238,20 +240,21 @@ impl Scene<'_> {
             Subject::Rebalance(_) => rebalancing::caption(self),
             // Numbers that change in every frame can be neither read nor spoken.
             Subject::Workload if self.is_in_motion && then.recording.is_under_load(self.view.position) => {
-                Some(Sentence::new(traffic::RUNNING, ""))
+                let overloaded = Overload::now(&self.view, 0).filter(|_| !self.view.selection.quiz);
+                Some(overloaded.map_or_else(|| Sentence::new(traffic::RUNNING, ""), |it| overload::live(&it)))
             }
             Subject::Workload if self.view.selection.quiz => {
                 Some(Sentence::new("A workload has sent requests.", ""))
             }
             Subject::Workload => {
                 let slow = self.slow_requests();
-                let overload = self.overload();
+                let overloaded = self.overload();
                 let totals = self.totals(&self.view);
                 Some(traffic::caption(
                     &self.view,
                     &totals,
                     slow.as_ref().as_ref(),
-                    overload.as_ref().as_ref(),
+                    overloaded.as_ref().as_ref(),
                 ))
             }
             Subject::Cluster if self.is_about_placement() || is_uneventful(self.view.recording) => {

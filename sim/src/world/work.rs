@@ -182,10 +182,12 @@ impl World {
 
     fn record_work(&self, node: NodeId, fact: WorkFact, log: Option<&mut Trace>) {
         let Some(log) = log else { return };
-        let since = self.hosts[node.index()].work.queued_since;
+        let queue = &self.hosts[node.index()].work;
+        let queued = u32::try_from(queue.len()).unwrap_or(u32::MAX);
+        let since = queue.queued_since;
         let is_backed_up = since.is_some_and(|since| self.now.since(since) >= WorkRecord::BACKLOG);
         let is_overloaded = is_backed_up || fact == WorkFact::Shed;
-        log.worked(WorkRecord { position: self.position + 1, node, fact, is_overloaded });
+        log.worked(WorkRecord { position: self.position + 1, node, fact, queued, is_overloaded });
     }
 
     fn queue_of(&mut self, id: NodeId) -> &mut WorkQueue {

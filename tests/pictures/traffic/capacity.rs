@@ -127,7 +127,7 @@ fn rim(marks: &[Mark], disc: Point) -> Option<usize> {
                 return None;
             }
             Shape::Arc { centre, sweep, .. } if centre == disc => {
-                percent = (sweep / TAU * 100.0).round() as usize
+                percent = (sweep / TAU * 100.0).round() as usize;
             }
             _ => {}
         }
@@ -148,22 +148,32 @@ fn queue(marks: &[Mark], disc: Point, middle: Point) -> usize {
     marks.iter().filter(is_dot).count()
 }
 
+/// The marks of a ring's still layer, and the centre of each node's disc.
+fn still(run: &Recording, spot: Spot) -> (Vec<Mark>, Vec<(NodeId, Point)>) {
+    at(run, spot, |story, view| {
+        story.show(view, false, |scene| {
+            let discs = StageView::RING.discs(scene, ROOM).into_iter().map(|(node, at, _)| (node, at));
+            (StageView::RING.still(scene, ROOM).marks, discs.collect())
+        })
+    })
+}
+
+/// The middle of a ring whose five nodes are spaced evenly.
+fn middle(discs: &[(NodeId, Point)]) -> Point {
+    discs.iter().fold(Point::default(), |sum, (_, at)| sum.moved(at.x / 5.0, at.y / 5.0))
+}
+
 /// Returns the numbers of overloaded nodes and of dots.
 fn check_ring(run: &Recording, position: u64, file: &str) -> [usize; 2] {
     let spot = Spot { position, at: run.trace().time_of(position) };
-    let (marks, discs) = at(run, spot, |story, view| {
-        story.show(view, false, |scene| {
-            (StageView::RING.still(scene, ROOM).marks, StageView::RING.discs(scene, ROOM))
-        })
-    });
-    let sum = discs.iter().fold(Point::default(), |sum, (_, at, _)| sum.moved(at.x, at.y));
-    let middle = Point::new(sum.x / 5.0, sum.y / 5.0);
+    let (marks, discs) = still(run, spot);
+    let middle = middle(&discs);
     let second = |number: u64| Time::ZERO + Span::from_secs(number);
     let whole = spot.at.as_micros() / 1_000_000;
     let covered = second(whole - 1)..second(whole);
     let now = run.snapshot(position);
     let mut found = [0, 0];
-    for (node, disc, _) in discs {
+    for (node, disc) in discs {
         let count = Count::of(run, node, position);
         let state = &now.nodes[node.index()];
         let has_shed = count.shed.iter().any(|at| spot.at.since(*at) <= SECOND);
@@ -271,6 +281,37 @@ fn a_queue_that_never_fills_explains_slow_requests() {
         verdict(&file(cluster, "rate = 110, keys = 500", "")),
         "Overload made requests wait in queues: 1 node was too few for 110 requests a second."
     );
+}
+
+#[test]
+fn a_playing_workload_names_overload_once_it_begins() {
+    let more = "{ at = '2s', workload = { rate = 150, for = '2s', keys = 500 } }";
+    let run = run(&file("nodes = 5", "rate = 80, keys = 500", more));
+    let leads = [1_900, 3_900].map(|millis| {
+        let now = Time::ZERO + Span::from_millis(millis);
+        at(&run, Spot { position: run.position_at(now), at: now }, |story, view| {
+            story.show(view, false, |scene| scene.in_motion().caption().lead)
+        })
+    });
+    assert_eq!(leads, ["A workload is running.", "The cluster is too small, so some requests fail."]);
+}
+
+#[test]
+fn the_ring_of_a_workload_that_has_ended_keeps_its_last_queues_and_says_so() {
+    let file = format!(
+        "{TOKENS}\n{}",
+        file("nodes = 5", "rate = 250, keys = 500", "").replace("partitioning = 'even', ", "")
+    );
+    let run = run(&file);
+    let last =
+        run.trace().events().partition_point(|event| event.at < Time::ZERO + Span::from_secs(4)) as u64;
+    let end = Spot { position: run.len(), at: run.ended() };
+    let (marks, discs) = still(&run, end);
+    for (node, disc) in &discs {
+        assert_eq!(queue(&marks, *disc, middle(&discs)), Count::of(&run, *node, last).queue.len());
+    }
+    let texts = words(&marks).join("|");
+    assert!(texts.contains("at the workload’s end") && texts.contains(" succeed, last 3 s"), "{texts}");
 }
 
 #[test]

@@ -77,7 +77,7 @@ fn a_close_up_says_which_node_shed_a_request_or_kept_it_waiting() {
         assert!(captions.contains(&format!("overloaded, and shed the {what}.")), "{captions}");
     }
     let (captions, _) = close_up(|op| matches!(op.failure(), Some(Failure::Unanswered(_))));
-    assert!(captions.contains("shed the forwarded request."), "{captions}");
+    assert!(captions.contains("shed the forwarded request. No node has it"), "{captions}");
     let is_slow = |op: &Op| {
         op.end
             .as_ref()

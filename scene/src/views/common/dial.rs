@@ -120,7 +120,9 @@ impl Dial {
         let legend = traffic::room::ring_legend(scene);
         let size = Size { height: size.height - legend, ..size };
         let Circle { centre, radius } = Self::circle(&scene.view, size);
-        let has_long_loads = legend > 0.0 && has_capacity(scene.view.recording);
+        let has_long_loads = legend > 0.0
+            && scene.view.setup().names.len() <= MOST_SEATED
+            && has_capacity(scene.view.recording);
         let narrower = (size.width / 2.0 - ROOM_FOR_LOADS).clamp(radius * LEAST_FOR_LOADS, radius);
         let radius = if has_long_loads { narrower } else { radius };
         let seated = Self::around(&scene.view, size, centre, radius);

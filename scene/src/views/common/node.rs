@@ -4,10 +4,12 @@
 
 mod badges;
 mod notes;
+mod rim;
 
 pub(crate) use badges::{badge, badges};
 pub(crate) use notes::whole_label;
 pub(crate) use notes::{clock, label};
+pub(crate) use rim::rim;
 
 use super::row::Row;
 use crate::draw::canvas::{Canvas, Pinned};

@@ -38,6 +38,7 @@ pub(super) const ROW: Row = Row {
         let demand = scene.demand();
         sites::draw_still(&scene.view, &floor, &staging, &shares(scene, demand.as_ref()), canvas);
         if let Some(demand) = &demand {
+            sites::draw_rims(&scene.view, &floor, canvas);
             sites::draw_outcomes(&scene.view, &floor, demand, canvas);
         }
         if sites::omitted_clients(&floor) > 0 {

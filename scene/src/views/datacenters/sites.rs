@@ -19,6 +19,7 @@ pub(super) use flight::draw as draw_moving;
 pub(super) use floor::MOST_NODES;
 pub use floor::{Floor, Frame};
 pub use handles::{Does, Handle, handles, of_node, on_picture};
+pub(super) use nodes::draw_rims;
 pub(super) use outcomes::{describe as describe_outcomes, draw as draw_outcomes};
 
 use crate::View;

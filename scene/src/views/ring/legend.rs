@@ -59,7 +59,7 @@ fn of_nodes() -> Vec<Entry> {
         ),
         (
             vec![Mark::text(MIDDLE, "✕", Lettering::plain(16.0).bold(), Ink::Alarm)],
-            "A stale answer, or a request that failed or timed out.",
+            "A stale answer, a request that failed or timed out, or an overloaded node.",
         ),
     ]
 }
@@ -117,8 +117,8 @@ fn of_messages() -> Vec<Entry> {
 fn of_traffic() -> Vec<Entry> {
     let disc = Mark::circle(MIDDLE, 7.0).fill(Ink::Node(NODE)).line_of(Ink::Rim, 1.0);
     let rim = |is_overloaded| {
-        let busy = Busy { node: NODE, percent: 70, is_overloaded };
-        [queues::rim(Circle::new(MIDDLE, 10.5), 3.0, busy), vec![disc.clone()]].concat()
+        let busy = Busy { node: NODE, percent: 70, is_overloaded, queued: 0 };
+        [node::rim(Circle::new(MIDDLE, 10.5), 3.0, busy), vec![disc.clone()]].concat()
     };
     let queue =
         (0..8).map(|index| Point::new(f64::from(index / 2) * 6.0 - 9.0, f64::from(index % 2) * 6.0 - 3.0));

@@ -120,9 +120,14 @@ impl<'v, 'a> Count<'v, 'a> {
 
     /// The wordings of the latest rate and of its successes; `None` unless the nodes have a capacity.
     fn throughput(&self) -> Option<Vec<String>> {
-        let [rate, successes] =
-            Utilization::of(self.view)?.throughput(&self.totals.traffic)?.map(text::grouped);
-        Some(vec![self.view.say(SUCCEED, &[&rate, &successes]), self.view.say("{n} a second", &[&rate])])
+        let view = self.view;
+        let utilization = Utilization::of(view)?;
+        let [rate, successes] = utilization.throughput(view, &self.totals.traffic)?.map(text::grouped);
+        // The other numbers of a workload that has ended cover all of it.
+        let covered = utilization.times.end.since(utilization.times.start).to_string();
+        let covered = utilization.has_ended.then(|| view.say("last {time}", &[&covered]));
+        let forms = [view.say(SUCCEED, &[&rate, &successes]), view.say("{n} a second", &[&rate])];
+        Some(forms.map(|form| label::joined([form].into_iter().chain(covered.clone()), ", ")).to_vec())
     }
 
     /// Draws the legend with its numbers at the top of a room, if it fits.

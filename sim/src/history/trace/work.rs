@@ -16,6 +16,8 @@ pub struct WorkRecord {
     pub node: NodeId,
     /// What the node did with it.
     pub fact: WorkFact,
+    /// How many units its queue held afterwards.
+    pub queued: u32,
     /// Whether the node was *overloaded*: it shed this unit, or its queue had not emptied for the time [`Self::BACKLOG`].
     pub is_overloaded: bool,
 }

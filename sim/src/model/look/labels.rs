@@ -109,7 +109,8 @@ const LABELS: &[&str] = &[
     "{n} hints held", "hints, merged by key", "{n} hints, merged by key", "merged hints", "{n} merged hints", "0 since {time}", "overall",
     // The ring and the datacenters under a workload.
     "serves {share}", "served {share}", "% of requests served", "busiest: {node} serves {share}", "idlest: {node}, {share}",
-    "shed", "{node} is overloaded", "{share} busy", "% busy", "overloaded", "queued", "busiest: {node}, {share}", "{rate} a second, {n} succeed",
+    "shed", "{node} is overloaded", "at the workload’s end",
+    "{share} busy", "% busy", "overloaded", "queued", "busiest: {node}, {share}", "{rate} a second, {n} succeed",
     "load slows no node in this model", "{key}: {share}", "key", "some of {n} keys",
     "key that mostly failed for a time", "failing key", "message lost",
     "{n} of {all} sent here failed", "no requests",

@@ -79,13 +79,13 @@ pub(super) const ENTRIES: Form<u32> = Form {
 pub(super) const CAPACITY: Form<Capacity> = Form {
     shape: Shape::Any(&[Shape::Number(1, Capacity::MAX as u64), Shape::Words(|| vec!["none"])]),
     read: |item| {
-        if item.is_word("none") {
+        if item.is_word("none") || item.is_word("off") {
             return Ok(Capacity::Unlimited);
         }
         item.count(Capacity::MAX).map(Capacity::of).map_err(|_| {
             let most = grouped(Capacity::MAX.into());
             item.wanted(format_args!(
-                "a whole number of reads and writes a second from 1 to {most}, or \"none\""
+                "one whole number for all nodes, of reads and writes a second, from 1 to {most}, or \"none\""
             ))
         })
     },

@@ -9,6 +9,7 @@ use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Point, Thing};
 use crate::draw::needs::Part;
 use crate::draw::parts::SMALLEST_TEXT;
+use crate::facts::busy::Utilization;
 use crate::narration::label;
 use crate::views::common::chips::{Chips, UNLIMITED};
 use crate::views::common::layout::LETTERED;
@@ -100,6 +101,17 @@ pub(super) fn draw<'a>(
                 space.write(floor, wordings, canvas);
             }
         }
+    }
+}
+
+/// Draws the rims of nodes that have a capacity. They are thin, since the notes begin just below a disc.
+pub(in crate::views::datacenters) fn draw_rims(view: &View<'_>, floor: &Floor<'_>, canvas: &mut Canvas) {
+    const WIDTH: f64 = 2.4;
+    let Some(utilization) = Utilization::of(view) else { return };
+    let holders = KeyHolders::of(view);
+    for (node, at) in floor.places() {
+        let rim = Circle::new(at, holders.radius(view, floor, node) + WIDTH / 2.0);
+        canvas.underlay(utilization.of_node(node).into_iter().flat_map(|busy| node::rim(rim, WIDTH, busy)));
     }
 }
 

@@ -10,6 +10,7 @@ use crate::facts::demand::{Load, extremes};
 use crate::facts::flow::Cargo;
 use crate::narration::{overload, traffic::share};
 use crate::views::common::dial::Dial;
+use crate::views::common::node;
 use crate::views::common::row::Row;
 use crate::views::traffic::{INSET, LINE};
 use crate::{Size, View};
@@ -140,7 +141,7 @@ impl Legend<'_, '_> {
         let Some(busiest) = Busy::busiest(&utilization.nodes) else { return Vec::new() };
         let has_rims = self.traffic.queues.is_some();
         let rim = |busy: Busy, words| {
-            Entry::sign(queues::rim(Circle::new(Point::default(), DOT + 0.8), 2.0, busy), words).needed()
+            Entry::sign(node::rim(Circle::new(Point::default(), DOT + 0.8), 2.0, busy), words).needed()
         };
         let [load, _] = overload::labels(view, busiest);
         let mut entries = Vec::new();
@@ -164,6 +165,8 @@ impl Legend<'_, '_> {
             let dots = [-2.6, 2.6].map(|x| queues::dot(Point::new(x, 0.0), 2.0));
             entries.push(Entry::sign(dots.into(), view.word("queued")).needed());
         }
+        entries
+            .extend(utilization.has_ended.then(|| Entry::text(view.word("at the workload’s end")).needed()));
         entries
     }
 }

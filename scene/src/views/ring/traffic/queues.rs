@@ -10,7 +10,6 @@ use crate::views::common::dial::Dial;
 use crate::views::common::layout::Layout;
 use crate::views::common::node;
 use ringside_core::NodeId;
-use std::f64::consts::TAU;
 
 /// How far a rim reaches beyond its disc, and the width of its line.
 pub(in crate::views::ring) const RIM: f64 = 4.6;
@@ -51,7 +50,7 @@ impl Queues {
         let lane = |busy: &Busy| Lane {
             busy: *busy,
             disc: Circle::new(dial.node(busy.node), node::radius(view, dial, busy.node)),
-            dots: view.snapshot.nodes[busy.node.index()].queue.len().div_ceil(units_per_dot).min(2 * rows),
+            dots: busy.queued.div_ceil(units_per_dot).min(2 * rows),
         };
         Some(Self { lanes: utilization.nodes.iter().map(lane).collect(), pitch, rows })
     }
@@ -81,7 +80,7 @@ impl Queues {
 
     pub(super) fn draw(&self, dial: &Dial, canvas: &mut Canvas) {
         for lane in &self.lanes {
-            canvas.draw_all(rim(lane.disc.grown(RIM - RIM_WIDTH / 2.0), RIM_WIDTH, lane.busy));
+            canvas.draw_all(node::rim(lane.disc.grown(RIM - RIM_WIDTH / 2.0), RIM_WIDTH, lane.busy));
             let inwards = Segment::new(lane.disc.centre, dial.centre);
             let ahead = inwards.along(self.pitch / 2.0);
             let across = Point::new(lane.disc.centre.y - ahead.y, ahead.x - lane.disc.centre.x);
@@ -113,16 +112,6 @@ fn spacing(dial: &Dial, nodes: &[Busy]) -> (f64, usize) {
     let [widest, narrowest] = PITCHES;
     let pitch = (length(widest) / ROWS as f64).clamp(narrowest, widest);
     (pitch, ((length(pitch) / pitch + 0.01) as usize).clamp(1, ROWS))
-}
-
-/// A rim: an arc from the top for the share of the time that the node works, or all of it in red if it is overloaded.
-pub(in crate::views::ring) fn rim(circle: Circle, width: f64, busy: Busy) -> Vec<Mark> {
-    if busy.is_overloaded {
-        return vec![circle.mark().line_of(Ink::Alarm, width)];
-    }
-    let track = circle.mark().line_of(Ink::Hair, width);
-    let arc = Mark::arc(circle.centre, circle.radius, 0.0, TAU * busy.percent as f64 / 100.0);
-    [track].into_iter().chain((busy.percent > 0).then(|| arc.line_of(Ink::Muted, width))).collect()
 }
 
 /// A unit of work in a queue.
