@@ -42,7 +42,7 @@ impl Utilization {
     pub(crate) fn of(view: &View<'_>) -> Option<Self> {
         let run = view.recording;
         let sending = Schedule::shown(view)?.times();
-        let now = view.snapshot.at.min(sending.end);
+        let now = if view.is_under_load() { view.snapshot.at.min(sending.end) } else { sending.end };
         let position = position_before(run, sending.end).min(view.position);
         let capacity = run.trace().capacity_at(view.setup(), position);
         capacity.limit()?;

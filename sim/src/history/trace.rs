@@ -72,7 +72,7 @@ pub enum What {
     Woke(NodeId, Wake),
     /// A client stopped waiting, after twice the coordinator's timeout.
     GaveUp(RequestId),
-    /// A resumed node discards a request that has waited for longer than the timeout.
+    /// A node discards a request that has waited for longer than the timeout.
     Expired(NodeId, RequestId),
     /// A message joins the queue of a node that is busy.
     Queued(MessageId),

@@ -315,6 +315,12 @@ fn the_ring_of_a_workload_that_has_ended_keeps_its_last_queues_and_says_so() {
 }
 
 #[test]
+fn a_workload_has_ended_with_its_last_answer_even_before_its_planned_end() {
+    let texts = drawn("view=ring", &file("nodes = 3", "rate = 20, keys = 500", ""), "760");
+    assert!(texts.contains("20 a second, 20 succeed, last 3 s") && texts.contains("20 % busy"), "{texts}");
+}
+
+#[test]
 fn a_large_ring_names_its_busiest_node_and_the_row_says_how_many_succeed() {
     let texts =
         drawn("view=ring at=3500ms", &file("nodes = 40", "rate = 300, keys = 1, reads = '100%'", ""), "760");
