@@ -28,7 +28,7 @@ pub(crate) fn live(overload: &Overload) -> Sentence {
             let supply = format!("{} can do {}", counted(nodes, "node"), number(capacity * nodes as u64));
             let rest = match copies {
                 Some(1) | None => {
-                    format!("{} reads and writes a second, and the requests need more.", supply)
+                    format!("{supply} reads and writes a second, and the requests need more.")
                 }
                 Some(copies) => format!(
                     "{} requests a second, each to {copies} replicas, are {} reads and writes; {supply}.",

@@ -98,8 +98,8 @@ impl Usage {
         all
     }
 
-    /// The keys of which most requests in some bucket have failed, other than by overload. The last of those failures must not precede `buckets`, although
-    /// its request may. A bucket after them is still filling, so its first few failures decide nothing.
+    /// The keys of which most requests in some bucket have failed, other than by overload. The last of those failures must not
+    /// precede `buckets`, although its request may. A bucket after them is still filling, so its first few failures decide nothing.
     #[must_use]
     pub fn failing_keys(&self, buckets: Range<u64>) -> BTreeSet<&Key> {
         const FEW: usize = 2;

@@ -173,3 +173,46 @@ fn a_capacity_is_kept_in_a_file_and_in_a_link() {
     assert_eq!(ScenarioFile::parse(&file.to_toml()).unwrap(), file);
     assert_eq!(FileLink::parse(&FileLink::to(file.clone()).to_text()).unwrap().file, file);
 }
+
+/// A put through A that needs B, whose queue keeps its write for about 100 ms. Each way between the two takes this `delay`.
+fn late_put(delay: u64) -> Recording {
+    let link = |from, to| {
+        format!("{{ at = '0ms', link = {{ from = '{from}', to = '{to}', delay = '{delay}ms' }} }},")
+    };
+    let crowd = format!("{{ at = '{delay}ms', get = {{ key = 'j', via = 'B' }} }},").repeat(4);
+    let put = "{ at = '1ms', put = { id = 'w', key = 'k', value = 'v', via = 'A' } },";
+    run(
+        "nodes = 2, n = 2, r = 1, w = 2, capacity = 40",
+        &[&link("A", "B"), &link("B", "A"), put, &crowd].concat(),
+    )
+}
+
+#[test]
+fn a_wait_is_the_cause_only_if_the_response_would_otherwise_have_been_in_time() {
+    let late_nodes = |delay| {
+        let run = late_put(delay);
+        let put = run.trace().op_named("w").unwrap();
+        assert!(matches!(put.failure(), Some(Failure::TooFew { .. })), "{:?}", put.end);
+        run.trace().overload(run.setup(), put).map(|it| (it.shed.len(), it.late.len()))
+    };
+    assert_eq!(late_nodes(100), Some((0, 1)));
+    // The round trips of these alone exceed the timeout. In the second, the write is still queued at the timeout.
+    assert_eq!([140, 200].map(late_nodes), [None, None]);
+}
+
+#[test]
+fn a_write_that_another_datacenter_sheds_is_a_cause_only_at_a_level_that_counts_it() {
+    let is_blamed = |level: &str| {
+        let cluster = format!(
+            "capacity = 20, quorum = 'strict', failure_detector = 'off', r = 1, w = '{level}', \
+             rf = {{ east = 2, west = 1 }}, datacenters = {{ east = ['A', 'B'], west = ['C'] }}"
+        );
+        let crowd = "{ at = '1ms', get = { key = 'k', via = 'C' } },".repeat(3);
+        let put = "{ at = '1ms', put = { id = 'w', key = 'k', value = 'v', via = 'A' } }";
+        let run = run(&cluster, &format!("{{ at = '0ms', crash = 'B' }}, {crowd} {put}"));
+        let put = run.trace().op_named("w").unwrap();
+        assert!(put.failure().is_some(), "{level}");
+        run.trace().overload(run.setup(), put).is_some()
+    };
+    assert_eq!(["quorum", "local-quorum", "each-quorum"].map(is_blamed), [true, false, false]);
+}
