@@ -216,3 +216,16 @@ fn a_write_that_another_datacenter_sheds_is_a_cause_only_at_a_level_that_counts_
     };
     assert_eq!(["quorum", "local-quorum", "each-quorum"].map(is_blamed), [true, false, false]);
 }
+
+#[test]
+fn shed_writes_in_one_datacenter_do_not_make_up_for_a_crash_in_another() {
+    let cluster = "capacity = 20, quorum = 'strict', failure_detector = 'off', r = 1, w = 'each-quorum', \
+                   rf = { east = 2, west = 3 }, datacenters = { east = ['A', 'B'], west = ['C', 'D', 'E'] }";
+    let crowd = |via| format!("{{ at = '1ms', get = {{ key = 'k', via = '{via}' }} }},").repeat(3);
+    let crowds = ["C", "D", "E"].map(crowd).concat();
+    let put = "{ at = '1ms', put = { id = 'w', key = 'k', value = 'v', via = 'A' } }";
+    let run = run(cluster, &format!("{{ at = '0ms', crash = 'B' }}, {crowds} {put}"));
+    let put = run.trace().op_named("w").unwrap();
+    assert_eq!(put.failure(), Some(Failure::TooFew { have: 1, need: 4 }));
+    assert_eq!(run.trace().overload(run.setup(), put), None);
+}
