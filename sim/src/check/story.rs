@@ -394,7 +394,7 @@ impl OpBuilder<'_> {
                 }
             }
         };
-        self.story.trace.records().events.change_where(|_| true, mint);
+        self.story.trace.records().events.change_where(0, |_| true, mint);
         self
     }
 

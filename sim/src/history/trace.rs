@@ -3,6 +3,7 @@
 //! Every fact is recorded with the number of the event that established it, and holds at all positions from there on. So one
 //! trace serves every position of the run.
 
+mod edits;
 mod failure;
 mod hint;
 mod message;
@@ -25,6 +26,7 @@ use crate::history::causality::WriteId;
 use crate::model::act::{Act, Carried, Operation, OperationKind};
 use crate::model::setup::Setup;
 use crate::support::growing::Growing;
+use edits::Edits;
 use ringside_core::node::message::Unserved;
 use ringside_core::node::outbox::Answer;
 use ringside_core::{Config, Dot, Envelope, Level, Message, NodeId, Note, RequestId, Time, Version, Wake};
@@ -120,6 +122,8 @@ pub struct Trace {
     events: Growing<Event>,
     messages: Growing<MessageRecord>,
     ops: Growing<Op>,
+    message_edits: Edits,
+    op_edits: Edits,
     /// The number of operations that preload data.
     preloaded: usize,
     again: BTreeMap<(RequestId, Dot), WriteId>,

@@ -69,9 +69,15 @@ impl<T: Clone> Growing<T> {
         Self(self.0[..full].iter().cloned().chain(last).collect())
     }
 
-    /// Calls `change` for each item that `needs_change`. The blocks without such an item stay shared.
-    pub(crate) fn change_where(&mut self, needs_change: impl Fn(&T) -> bool, change: impl Fn(&mut T)) {
-        for block in self.0.iter_mut().filter(|block| block.iter().any(&needs_change)) {
+    /// Calls `change` for each item that `needs_change`, of which none comes before the index `first`. The blocks without such an item stay
+    /// shared.
+    pub(crate) fn change_where(
+        &mut self,
+        first: usize,
+        needs_change: impl Fn(&T) -> bool,
+        change: impl Fn(&mut T),
+    ) {
+        for block in self.0.iter_mut().skip(first / BLOCK).filter(|block| block.iter().any(&needs_change)) {
             Arc::make_mut(block).iter_mut().filter(|item| needs_change(item)).for_each(&change);
         }
     }
@@ -156,7 +162,7 @@ mod tests {
             assert_eq!((first.len(), first.all().last()), (count + 1, Some(&7)));
         }
         let mut first = all.first(99);
-        first.change_where(|number| *number == 40, |number| *number = 0);
+        first.change_where(0, |number| *number == 40, |number| *number = 0);
         let shared: Vec<bool> =
             first.0.iter().zip(&all.0).map(|(one, other)| Arc::ptr_eq(one, other)).collect();
         assert_eq!(shared, [true, false, true, false]);

@@ -21,7 +21,7 @@ impl World {
 
     fn grow(&mut self, scenario: Arc<Scenario>, founders: Founders) {
         let added = || scenario.setup.nodes().skip(self.hosts.len());
-        self.lost_writes.found.change_where(|_| true, |lost| lost.outsiders.extend(added()));
+        self.lost_writes.found.change_where(0, |_| true, |lost| lost.outsiders.extend(added()));
         let added: Vec<Arc<Host>> = added().map(|id| Arc::new(Host::new(id))).collect();
         for host in self.hosts.iter_mut().filter(|host| host.node.is_some()) {
             Arc::make_mut(host).place_joiners(&founders);

@@ -8,16 +8,27 @@ impl Trace {
     /// The trace as it was after `position` events. It shares the blocks of records that have not changed since.
     pub(crate) fn until(&self, position: u64) -> Self {
         let sent = self.messages().partition_point(|message| message.sent_at <= position);
+        let events = self.events_between(0, position).len();
         let mut messages = self.messages.first(sent);
-        messages.change_where(|message| message.changes_after(position), |message| message.rewind(position));
+        messages.change_where(
+            self.message_edits.oldest_since(events),
+            |message| message.changes_after(position),
+            |message| message.rewind(position),
+        );
         let mut ops = self.ops.first(self.ops().partition_point(|op| op.start_at <= position));
-        ops.change_where(|op| op.changes_after(position, sent), |op| op.rewind(position, sent));
+        ops.change_where(
+            self.op_edits.oldest_since(events),
+            |op| op.changes_after(position, sent),
+            |op| op.rewind(position, sent),
+        );
         let was_lost = |id: &MessageId| self.message(*id).fate.is_some_and(|fate| fate.position <= position);
         let repeated = self.repeated.first(self.repeated.all().partition_point(|it| it.position <= position));
         Self {
-            events: self.events.first(self.events_between(0, position).len()),
+            events: self.events.first(events),
             messages,
             ops,
+            message_edits: self.message_edits.until(events),
+            op_edits: self.op_edits.until(events),
             preloaded: self.preloaded,
             again: inserted(repeated.all().iter().map(|it| ((it.request, it.dot), it.write))),
             repeated,

@@ -16,8 +16,8 @@ use std::sync::Arc;
 impl Trace {
     pub(crate) fn sent(&mut self, envelope: &Envelope, copy_of: Option<MessageId>, at: Time, position: u64) {
         let envelope = envelope.clone();
-        if let Some(op) = envelope.message.request().and_then(|request| self.ops.get_mut(request.0)) {
-            let id = u32::try_from(self.messages.len()).expect("messages are numbered by 32 bits");
+        let id = u32::try_from(self.messages.len()).expect("messages are numbered by 32 bits");
+        if let Some(op) = envelope.message.request().and_then(|request| self.edit_op(request)) {
             op.sent.push(MessageId(id));
         }
         self.messages.push(MessageRecord {
@@ -117,7 +117,7 @@ impl Trace {
 
     /// Records what the coordinator of a get holds itself when it takes charge.
     pub(crate) fn holds(&mut self, request: RequestId, own: impl FnOnce() -> Siblings) {
-        if let Some(op) = self.ops.get_mut(request.0).filter(|op| !op.kind.is_write()) {
+        if let Some(op) = self.edit_op(request).filter(|op| !op.kind.is_write()) {
             op.own.get_or_insert_with(own);
         }
     }
@@ -234,10 +234,16 @@ impl Trace {
     }
 
     pub(crate) fn op_mut(&mut self, request: RequestId) -> &mut Op {
-        self.ops.get_mut(request.0).expect("the operation has been invoked")
+        self.edit_op(request).expect("the operation has been invoked")
+    }
+
+    fn edit_op(&mut self, request: RequestId) -> Option<&mut Op> {
+        self.op_edits.note(self.events.len(), usize::try_from(request.0).ok()?);
+        self.ops.get_mut(request.0)
     }
 
     fn message_mut(&mut self, id: MessageId) -> &mut MessageRecord {
+        self.message_edits.note(self.events.len(), id.0 as usize);
         self.messages.get_mut(id.0.into()).expect("the message has been sent")
     }
 }

@@ -72,6 +72,7 @@ fn a_coordinator_and_one_replica_are_never_three_acks_and_a_shared_slot_is_notic
     let mut trace = run.trace().clone();
     let is_kept = |note: &Note| !matches!(note, Note::StandsIn { owner, .. } if *owner != NodeId(0));
     trace.records().events.change_where(
+        0,
         |_| true,
         |event| event.notes = event.notes.iter().filter(|note| is_kept(note)).cloned().collect(),
     );
