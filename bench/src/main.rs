@@ -25,6 +25,8 @@ use table::Table;
 
 /// The budgets of a frame with five nodes, in milliseconds: median and 99th percentile.
 const FRAME: [f64; 2] = [6.0, 16.0];
+/// The same for a large cluster, or an overloaded one.
+const HEAVY_FRAME: [f64; 2] = [12.0, 33.0];
 
 fn main() -> ExitCode {
     let only: Vec<String> = std::env::args().skip(1).collect();
@@ -66,7 +68,7 @@ fn main() -> ExitCode {
             "1,000 × 256, 200 requests/s, Ring",
             &runs::large(),
             &[StageView::RING],
-            [12.0, 33.0],
+            HEAVY_FRAME,
         );
     }
     if wanted("seeks") {
@@ -79,7 +81,7 @@ fn main() -> ExitCode {
     if wanted("traffic") {
         traffic::counting(&mut table);
         figures::outage(&mut table);
-        playground::measure(&mut table, FRAME);
+        playground::measure(&mut table, FRAME, HEAVY_FRAME);
     }
     if wanted("topics") {
         topics::measure(&mut table);

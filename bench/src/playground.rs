@@ -3,15 +3,18 @@
 use crate::page::{add, frames_taken, hooked, numbers, profiled, summary};
 use crate::runs;
 use crate::table::{Table, log, worst};
+use ringside_core::Span;
+use ringside_sim::Recording;
 use ringside_tests::browser::{Browser, Site, dist};
 use serde_json::json;
+use std::time::Instant;
 
 /// Five seconds of frames.
 const FRAMES: u64 = 300;
 /// The events of about 20 seconds of traffic.
-const LATE: u64 = 21_000;
-/// The events of about 50 seconds at 500 requests a second.
-const HEAVY: u64 = 167_000;
+const LATE: u64 = 24_000;
+/// How much of the heavy traffic has passed when it is measured.
+const HEAVY: Span = Span::from_secs(50);
 /// The clock's position, as an expression of JavaScript.
 const POSITION: &str =
     "Number(document.querySelector('[aria-label=Timeline]')?.ariaValueText.match(/event (\\d+)/)?.[1])";
@@ -43,15 +46,51 @@ fn in_menu(page: &Browser, verb: &str, node: &str) -> f64 {
     press(page, &format!("{verb} {node}"))
 }
 
+fn position(page: &Browser) -> u64 {
+    page.execute(&format!("return {POSITION}"), &[]).as_u64().expect("the timeline names its event")
+}
+
 fn play_to(page: &Browser, event: u64) {
-    while page.execute(&format!("return {POSITION}"), &[]).as_u64().is_some_and(|now| now < event) {
+    while position(page) < event {
         frames_taken(page, 30);
     }
 }
 
-pub(crate) fn measure(table: &mut Table, frame_budgets: [f64; 2]) {
+pub(crate) fn measure(table: &mut Table, frame_budgets: [f64; 2], heavy_budgets: [f64; 2]) {
+    let heavy = runs::heavy_traffic();
     frames(table, frame_budgets);
-    actions(table);
+    heavy_frames(table, &heavy, heavy_budgets);
+    actions(table, &heavy);
+}
+
+/// The page, a moment after it has begun to play late in the heavy traffic.
+fn playing_heavy(site: &Site, run: &Recording) -> Browser {
+    let late = run.position_at(run.acts()[0].at + HEAVY);
+    let page = hooked(site, &runs::in_playground(run, late));
+    page.wait_until("it is there", &format!("{POSITION} >= {late}"));
+    press(&page, "Play");
+    play_to(&page, late + 1_000);
+    page
+}
+
+fn heavy_frames(table: &mut Table, run: &Recording, budgets: [f64; 2]) {
+    let site = Site::start(&dist(), &[]);
+    let page = playing_heavy(&site, run);
+    let (from, began) = (run.trace().time_of(position(&page)), Instant::now());
+    add(
+        table,
+        "overloaded, after 50 s at 500 requests/s",
+        &[summary("heavy", &frames_taken(&page, FRAMES))],
+        budgets,
+    );
+    let played = run.trace().time_of(position(&page)).since(from).as_micros() as f64;
+    table.add_in(
+        "×",
+        "real time against simulated time then",
+        began.elapsed().as_micros() as f64 / played,
+        Some(1.1),
+    );
+    page.assert_no_errors();
 }
 
 fn frames(table: &mut Table, budgets: [f64; 2]) {
@@ -81,22 +120,19 @@ fn slowest_actions(page: &Browser) -> [f64; 3] {
 }
 
 /// An action should cost the same at any time, so it is timed early and late.
-fn actions(table: &mut Table) {
+fn actions(table: &mut Table, heavy: &Recording) {
     let site = Site::start(&dist(), &[]);
-    for (when, fragment, events) in [
-        ("3 s of traffic", None, LATE / 7),
-        ("20 s", None, LATE),
-        ("50 s at 500 requests/s", Some(runs::heavy_traffic(HEAVY)), HEAVY + 1_000),
-    ] {
-        let page = hooked(&site, fragment.as_deref().unwrap_or_default());
-        if fragment.is_some() {
-            page.wait_until("it is there", &format!("{POSITION} >= {HEAVY}"));
-        }
-        press(&page, if fragment.is_some() { "Play" } else { "Run traffic" });
-        play_to(&page, events);
+    let mut add_rows = |when: &str, page: Browser| {
         let [close_up, fault, change] = slowest_actions(&page);
         table.add(format!("crash, restart or repair after {when}"), fault, Some(100.0));
         table.add("*Add a node* or *Remove* then", change, Some(200.0));
         table.add("*Step through* then", close_up, Some(100.0));
+    };
+    for (when, events) in [("3 s of traffic", LATE / 7), ("20 s", LATE)] {
+        let page = hooked(&site, "");
+        press(&page, "Run traffic");
+        play_to(&page, events);
+        add_rows(when, page);
     }
+    add_rows("50 s of that overload", playing_heavy(&site, heavy));
 }

@@ -1,8 +1,10 @@
 //! The runs that are measured.
 
+use ringside_core::Span;
+use ringside_player::Session;
 use ringside_sim::scenario::{PLAYGROUND, builtin};
 use ringside_sim::share::link::{FileLink, Place};
-use ringside_sim::{Recording, Scenario, ScenarioFile};
+use ringside_sim::{Act, Capacity, Recording, Scenario, ScenarioFile, Workload, WorkloadRole};
 
 /// Five nodes with every mechanism that the defaults switch on, and 200 requests a second: more than 100,000 events.
 pub(crate) fn small() -> Scenario {
@@ -33,19 +35,21 @@ pub(crate) fn small_with_callouts() -> String {
     with_hash(FileLink::to(file).to_text())
 }
 
-/// The URL fragment that opens the playground after this many events, during a minute of traffic at 500 requests a second.
-pub(crate) fn heavy_traffic(events: u64) -> String {
-    const TRAFFIC: &str = "workload = { clients = 3, rate = 500, keys = 500, zipf = 1, for = '60s' }";
+/// The playground after a minute of overload at 500 requests a second.
+pub(crate) fn heavy_traffic() -> Recording {
+    let role = WorkloadRole::Limited(Capacity::of(200));
+    let traffic = Workload { rate: 500, lasts: Span::from_secs(60), role, ..Session::TRAFFIC };
     let file = ScenarioFile::parse(builtin(PLAYGROUND).expect("it is built in")).expect("it is valid");
-    let mut run = Recording::open(file.clone(), Vec::new());
+    let mut run = Recording::open(file, Vec::new());
     run.run_to_end();
-    let (acts, _) = Scenario::parse_acts(TRAFFIC, &run, &run.setup().config).expect("it is an action");
-    let acts = run.branch_all(run.len(), run.ended(), acts).expect("it is possible").acts().to_vec();
-    let mut link = FileLink::to(file);
-    link.name = Some(PLAYGROUND.to_owned());
-    link.acts = acts;
-    link.place = Some(Place::Event(events));
-    with_hash(link.to_text())
+    let mut run = run.branch(run.len(), run.ended(), Act::Workload(traffic)).expect("it is possible");
+    run.run_to_end();
+    run
+}
+
+/// The URL fragment that opens a run of the playground at a position.
+pub(crate) fn in_playground(run: &Recording, position: u64) -> String {
+    with_hash(FileLink::to_run(Some(PLAYGROUND.to_owned()), run, Some(Place::Event(position))).to_text())
 }
 
 fn workload_file(nodes: u32, vnodes: u32, duration: &str) -> String {

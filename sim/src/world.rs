@@ -41,7 +41,7 @@ use crate::history::causality::Causality;
 use crate::history::links::Links;
 use crate::history::trace::{Loss, Trace, What};
 use crate::model::act::Act;
-use crate::model::capacity::Capacity;
+use crate::model::capacity::CapacityInForce;
 use crate::model::references::MessageId;
 use crate::model::scenario::{Scenario, ScenarioFile, When};
 use crate::model::setup::Network;
@@ -83,7 +83,7 @@ pub struct World {
     now: Time,
     position: u64,
     config: Config,
-    capacity: Capacity,
+    capacity: CapacityInForce,
     /// The machines, by node index. Each is shared with checkpoints and snapshots until it changes.
     hosts: Vec<Arc<Host>>,
     /// The network settings in force.
@@ -176,7 +176,7 @@ impl World {
             now: Time::ZERO,
             position: 0,
             config,
-            capacity: setup.capacity,
+            capacity: CapacityInForce::new(setup.capacity),
             hosts,
             network: setup.network.clone(),
             round_trips: round_trips::expected(setup, &setup.network),

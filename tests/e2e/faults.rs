@@ -3,7 +3,7 @@
 use super::visit::{Visit, native, sandbox_nodes};
 use ringside_core::{NodeId, Note, Span, Time};
 use ringside_sim::scenario::builtin;
-use ringside_sim::{Act, LinkChange, NetworkChange, Ratio, Recording, Scenario, Workload};
+use ringside_sim::{Act, LinkChange, NetworkChange, Ratio, Recording, Scenario, Workload, WorkloadRole};
 use ringside_tests::browser::keys;
 
 /// The sandbox with these actions at its start, run to its end.
@@ -210,6 +210,7 @@ fn the_network_loses_messages_and_a_workload_starts_and_stops() {
         zipf: None,
         reads: Ratio::new(1, 2),
         lasts: Span::from_secs(1),
+        role: WorkloadRole::Plain,
     };
     let mut headless = native("sandbox").branch(0, Time::ZERO, loss).expect("it can be done");
     headless = headless.branch(1, Time::ZERO, Act::Workload(load)).expect("it can be done");

@@ -69,6 +69,57 @@ fn one_press_runs_traffic_with_the_ring_its_timeline_and_the_sliders_in_view() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn the_rate_overloads_the_nodes_and_further_nodes_are_queued_without_scrolling() {
+    const RATE: &str = "Requests a second";
+    for window in [LAPTOP, PHONE] {
+        let visit = Visit::moving("");
+        let page = &visit.page;
+        page.resize_to(window);
+        page.next_frame();
+        assert!(!page.slider(RATE).exists());
+        page.button("Run traffic").click();
+        page.status().wait_text("Turn up the rate");
+        [page.slider(RATE), page.button("Stop"), page.button("Add a node"), page.region("Narration")]
+            .iter()
+            .for_each(assert_in_sight);
+        page.slider(RATE).set_value("400");
+        page.status().wait_text("are 1,200 reads and writes; 5 nodes can do 1,000. Add a node.");
+        page.button("Add a node").click();
+        page.button("Add a node").click();
+        page.button("Node G, up").wait();
+        page.button("Stop").click();
+        page.status().wait_text("5 nodes were too few for 400 requests a second.");
+        assert!(!page.slider(RATE).exists());
+        assert_in_sight(&page.button("Put"));
+        page.assert_no_errors();
+    }
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn the_workbench_has_a_field_for_the_capacity() {
+    let visit = Visit::moving("#s=sandbox");
+    let page = &visit.page;
+    let field = page.get("textbox", "Capacity");
+    let enter = |text: &str| {
+        field.fill(text);
+        field.press(keys::ENTER);
+    };
+    assert_eq!(field.eval("return this.value"), "none");
+    enter("many");
+    page.region("Settings").wait_text("Write a whole number from 1 to 1,000,000, or none.");
+    enter("2");
+    page.status().wait_text("make timeout at least");
+    assert_eq!(field.eval("return this.value"), "none");
+    enter("50");
+    page.button("Run traffic").click();
+    page.status().wait_text("5 nodes can do 250.");
+    assert_eq!(field.eval("return this.value"), "50");
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn an_outage_is_announced_once_without_its_counts_and_its_link_opens_it() {
     let visit = outage();
     let page = &visit.page;

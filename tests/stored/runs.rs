@@ -5,7 +5,7 @@
 use ringside_core::RuleSet;
 use ringside_sim::scenario::builtin;
 use ringside_sim::share::link::FileLink;
-use ringside_sim::{ClientRouting, Placed, Recording, ScenarioFile};
+use ringside_sim::{Act, Capacity, ClientRouting, Placed, Recording, ScenarioFile, WorkloadRole};
 use std::fs;
 use std::path::Path;
 
@@ -103,6 +103,21 @@ fn a_short_link_keeps_its_changes_its_manual_action_and_its_place() {
         assert_ne!(link.file.setup().seed, pin.file().setup().seed, "{}", pin.name);
         assert!(link.acts.len() == 1 && link.place.is_some(), "{}", pin.name);
         assert_eq!(link.to_text(), pin.link, "{}", pin.name);
+    }
+}
+
+#[test]
+fn a_link_keeps_the_capacity_the_rates_and_the_extension_of_its_traffic() {
+    for pin in pins(include_str!("links/traffic.txt"), 1) {
+        let link = pin.open();
+        let role =
+            |placed: &Placed| if let Act::Workload(load) = placed.act { Some(load.role) } else { None };
+        let roles: Vec<_> = link.acts.iter().filter_map(role).collect();
+        assert_eq!(
+            roles,
+            [WorkloadRole::Limited(Capacity::of(200)), WorkloadRole::NewRate, WorkloadRole::Extension]
+        );
+        assert_eq!(link.to_text(), pin.link);
     }
 }
 

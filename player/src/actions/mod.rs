@@ -100,6 +100,8 @@ pub enum Action {
     /// Starts a workload, such as [`Session::TRAFFIC`](crate::Session::TRAFFIC), and plays it in real time. Until it ends, or
     /// [`Act::StopWorkloads`] ends it, an action happens at the moment on screen.
     RunTraffic(Workload),
+    /// Changes the [rate](crate::Session::traffic_rate) of the playground's traffic to this many requests a second.
+    Rate(u32),
 }
 
 /// Carries out an action. If the last action was a move of the same control, `continued` is the state from before that move.
@@ -130,6 +132,7 @@ fn route(
 ) -> Result<(), Refusal> {
     match action {
         Action::RunTraffic(workload) => traffic::start(deck, activity, workload)?,
+        Action::Rate(rate) => traffic::set_rate(deck, activity, rate, motion)?,
         Action::Ask(request) => {
             let turn = Turn::of_request(&request, &deck.playback);
             add_to_story(deck, activity, &turn, motion, |deck, activity| {
@@ -154,11 +157,7 @@ fn route(
             turn::act_and_play(deck, activity, motion, |deck, _| deck.act(Act::ToMessage { message, deed }))?;
         }
         Action::Cut => add_to_story(deck, activity, &Turn::Now, motion, faults::cut_chosen_side)?,
-        Action::Join(name, dead) => {
-            response::adopt_right_side(deck, activity)?;
-            turn::wait_for(deck, activity, &Turn::Next);
-            deck.add_node(&name, dead).map_err(Refusal::new)?;
-        }
+        Action::Join(name, dead) => experiments::members::join(deck, activity, &name, dead)?,
         Action::Set(setting) => response::change_setting(deck, activity, &setting, motion, continued)?,
         Action::Experiment(experiment, key, until) => {
             experiments::run(deck, activity, experiment, &key, until, motion)?;

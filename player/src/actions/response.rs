@@ -79,7 +79,8 @@ pub(super) fn change_setting(
     let mut change = Change::of(deck, setting);
     let shown = deck.stage.tuned_config(&deck.run);
     let wanted = change.change.apply(&shown);
-    if wanted != shown {
+    let capacity = change.change.capacity.filter(|it| *it != deck.stage.tuned_capacity(&deck.run));
+    if wanted != shown || capacity.is_some() {
         if response == Response::RightSide {
             return deck.change_right_side(&change.change);
         }
@@ -93,9 +94,9 @@ pub(super) fn change_setting(
         let now = deck.run.snapshot().config.clone();
         let replaces_attempt = deck.run.attempted_config().is_some();
         if (is_playground || replaces_attempt) && change.change.apply(&now) != wanted {
-            change.change = ConfigChange::between(&now, &wanted);
+            change.change = ConfigChange { capacity, ..ConfigChange::between(&now, &wanted) };
         }
-        if change.change.apply(&now) == now && !replaces_attempt {
+        if change.change.apply(&now) == now && capacity.is_none() && !replaces_attempt {
             deck.playback.say(change.sentence());
         } else {
             let before = deck.run.position();
@@ -128,10 +129,12 @@ fn replay_transfer(deck: &mut Deck, from: u64) {
 /// Ends a comparison before an action. The controls show the right side's settings, so the run takes those.
 pub(super) fn adopt_right_side(deck: &mut Deck, activity: &mut Activity) -> Result<(), Refusal> {
     let Some(shown) = deck.stage.right_config() else { return Ok(()) };
+    let capacity = deck.stage.right_capacity();
     turn::wait_for(deck, activity, &Turn::Setting);
-    let now = deck.run.snapshot().config.clone();
-    let change = ConfigChange::between(&now, &shown);
-    if change.apply(&now) != now {
+    let now = deck.run.snapshot();
+    let capacity = capacity.filter(|capacity| *capacity != now.capacity);
+    let change = ConfigChange { capacity, ..ConfigChange::between(&now.config, &shown) };
+    if change.apply(&now.config) != now.config || capacity.is_some() {
         deck.act(Act::Set(change))?;
         if !activity.has_traffic(deck) {
             deck.play_out(activity.extent(&deck.run), Motion::Jumps);

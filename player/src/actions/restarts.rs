@@ -163,6 +163,7 @@ fn next_scenario(run: &Run) -> Scenario {
         scenario.setup.config = run.with_manual_settings(&scenario.setup.config, run.position());
         scenario.setup.network = run.with_manual_network(scenario.setup.network);
     }
+    scenario.setup.capacity = run.manual_capacity().unwrap_or(scenario.setup.capacity);
     scenario
 }
 

@@ -159,18 +159,15 @@ fn as_steps(page: &Session, picture: &Picture, link: &FileLink) -> ScenarioFile 
         return file;
     }
     // As a step, the return of the settings after *Miss a write* would take the caption from its put.
-    let last = link.acts.iter().rposition(|placed| placed.act != Act::Note);
-    let is_needless = |index: usize| match &link.acts[index] {
-        placed if placed.act == Act::Note => index + 1 < link.acts.len(),
-        placed => {
-            Some(index) == last
-                && picture.view.shared() != StageView::QUORUM
-                && is_switch_of_missed_write(page.recording(), placed)
-        }
-    };
+    let last = link.acts.iter().rfind(|placed| placed.act != Act::Note);
+    let ends_on_switch = picture.view.shared() != StageView::QUORUM
+        && last.is_some_and(|last| is_switch_of_missed_write(page.recording(), last));
     file.edited(|scenario| {
-        let manual = scenario.steps.split_off(link.file.scenario().steps.len()).into_iter().enumerate();
-        scenario.steps.extend(manual.filter(|(index, _)| !is_needless(*index)).map(|(_, step)| step));
+        let mut manual = scenario.steps.split_off(link.file.scenario().steps.len());
+        let last_note = manual.pop_if(|step| step.act == Act::Note);
+        manual.retain(|step| step.act != Act::Note);
+        manual.pop_if(|_| ends_on_switch);
+        scenario.steps.extend(manual.into_iter().chain(last_note));
         scenario.about.clear();
         scenario.expectations.clear();
     })

@@ -5,7 +5,7 @@ use ringside_core::NodeId;
 use ringside_scene::compare::Comparison;
 use ringside_scene::{Experiment, Performed, text};
 use ringside_sim::vocabulary::SETTINGS;
-use ringside_sim::{Act, Placed, Recording};
+use ringside_sim::{Act, Placed, Recording, Workload, WorkloadRole};
 
 /// The most actions that a title names. It counts the others.
 const MOST_NAMED: usize = 5;
@@ -49,7 +49,7 @@ fn name(recording: &Recording, placed: &Placed) -> Option<String> {
     }
     let node = |node: &NodeId| recording.setup().name(*node).to_owned();
     Some(match &placed.act {
-        Act::Note => return None,
+        Act::Note | Act::Workload(Workload { role: WorkloadRole::Extension, .. }) => return None,
         Act::Operation(request) => {
             let value = request.kind.value().map(|value| format!(" = {}", typed(value.as_str())));
             format!("{} {}{}", request.kind.name(), typed(request.key.as_str()), value.unwrap_or_default())

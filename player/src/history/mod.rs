@@ -322,6 +322,7 @@ fn fixed_label(recording: &Recording, action: &Action) -> Option<String> {
         Action::Remove(node) => format!("remove {}", recording.setup().names.get(node.index())?),
         Action::Rejoin(node) => format!("join {}", recording.setup().names.get(node.index())?),
         Action::RunTraffic(_) => "Run traffic".to_owned(),
+        Action::Rate(rate) => format!("{rate} requests a second"),
         Action::Compare(_) => "Compare".to_owned(),
         Action::EndComparison => "the end of the comparison".to_owned(),
         Action::StartOver => "Start over".to_owned(),

@@ -33,6 +33,7 @@ impl AtStake {
             | Action::Rejoin(_)
             | Action::Join(..)
             | Action::RunTraffic(_)
+            | Action::Rate(_)
             | Action::Experiment(..) => Self::FutureAndSettings,
             _ => Self::Nothing,
         }

@@ -113,6 +113,7 @@ pub(crate) fn label(recording: &Recording, act: &Act) -> String {
                 SETTINGS.iter().filter_map(|it| Some(format!("{} = {}", it.label, it.value(change)?)));
             words.collect::<Vec<_>>().join(", ")
         }
+        Act::Workload(load) if load.role.continues() => format!("{} requests a second", load.rate),
         Act::Partition(_)
         | Act::Heal
         | Act::Hold(_)

@@ -3,7 +3,7 @@
 use super::branch::{Branch, Parent, label};
 use super::{AT_ONCE, Run};
 use ringside_scene::Performed;
-use ringside_sim::{Recording, ScenarioFile, Setup};
+use ringside_sim::{Act, Recording, ScenarioFile, Setup, WorkloadRole};
 
 /// The name of a new run of the scenario as it was opened.
 const STARTED_OVER: &str = "started over";
@@ -110,12 +110,21 @@ impl Run {
         // An experiment that was opened from a link has no branch of its own, so undo all its actions together.
         let experiment =
             Performed::latest(&branch.recording, ends).filter(|experiment| experiment.ends() == ends);
-        let begins = experiment.map_or(ends, |experiment| experiment.begins());
+        // So do a join and the extension of the traffic before it.
+        let extension = acts.iter().nth_back(1).filter(
+            |placed| matches!(placed.act, Act::Workload(load) if load.role == WorkloadRole::Extension),
+        );
+        let begins = match experiment {
+            Some(experiment) => experiment.begins(),
+            None => extension.map_or(ends, |placed| placed.after + 1),
+        };
         let undone = &acts[acts.partition_point(|placed| placed.after + 1 < begins)..];
         let recording = undone.iter().try_fold(branch.recording.clone(), |recording, _| recording.undo())?;
         let last = undone.first().cloned()?;
-        let name = experiment
-            .map_or_else(|| label(&recording, &last.act), |experiment| experiment.kind().label().to_owned());
+        let name = match experiment {
+            Some(experiment) => experiment.kind().label().to_owned(),
+            None => label(&recording, &undone.last()?.act),
+        };
         let said = format!("Undone: {name}.");
         self.change(recording);
         self.move_to(last.after, last.at.as_micros() as f64);

@@ -7,7 +7,7 @@ use ringside_scene::{Performed, Selection, Thing};
 use ringside_sim::lesson::Stop;
 use ringside_sim::names::node_name;
 use ringside_sim::share::link::Place;
-use ringside_sim::{Act, Deed, MessageId, Network, NodeSnapshot, NodeState, Snapshot, What};
+use ringside_sim::{Act, Capacity, Deed, MessageId, Network, NodeSnapshot, NodeState, Snapshot, What};
 
 /// Simulating more events than this takes noticeably long.
 const NOTICED: u64 = 2_000;
@@ -68,6 +68,13 @@ impl Run {
         let done = self.recording().own_acts().iter().filter(|placed| placed.after < end);
         let changes = done.filter_map(|it| if let Act::Set(change) = &it.act { Some(change) } else { None });
         changes.fold(config.clone(), |config, change| change.apply(&config))
+    }
+
+    /// The capacity that was last set manually before the clock's position.
+    pub(crate) fn manual_capacity(&self) -> Option<Capacity> {
+        let mut done =
+            self.recording().own_acts().iter().rev().filter(|placed| placed.after < self.position());
+        done.find_map(|it| if let Act::Set(change) = &it.act { change.capacity } else { None })
     }
 
     /// `network` after the manual changes of the network up to the clock's position.

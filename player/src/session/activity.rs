@@ -3,6 +3,7 @@
 use super::Session;
 use crate::actions::branches;
 use crate::actions::seek::{self, Seek};
+use crate::actions::traffic::Running;
 use crate::activity::answers::Answers;
 use crate::activity::challenge::ChallengeState;
 use crate::activity::lesson_step::{self, LessonStep, Reader};
@@ -30,6 +31,11 @@ impl Session {
     /// [`Act::StopWorkloads`](ringside_sim::Act::StopWorkloads) would stop it.
     pub fn runs_traffic(&self) -> bool {
         self.own_snapshot().loads > 0
+    }
+
+    /// The requests a second of the playground's traffic, while [`Action::Rate`](crate::Action::Rate) can change them.
+    pub fn traffic_rate(&self) -> Option<u32> {
+        Running::of(&self.deck, &self.activity).map(|running| running.workload.rate)
     }
 
     /// Whether the clock is running through the visitor's traffic, whose events pass too quickly to be followed one by one.

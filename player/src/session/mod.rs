@@ -19,6 +19,7 @@ use crate::run::verdicts::Verdicts;
 use crate::run::{CLIENT, Driver, Run};
 use ringside_sim::share::link::FileLink;
 use ringside_sim::{Placed, ScenarioFile, Workload};
+use std::ops::RangeInclusive;
 
 /// A run, what the visitor is doing with it, and what the stage shows. [`Session::handle`] changes it.
 #[derive(Debug)]
@@ -41,6 +42,8 @@ impl Session {
     pub const CLIENT: &str = CLIENT;
     /// The workload of the playground's *Run traffic*.
     pub const TRAFFIC: Workload = traffic::USUAL;
+    /// The requests a second that the playground's slider offers.
+    pub const TRAFFIC_RATES: RangeInclusive<u32> = traffic::RATES;
 
     /// Opens a whole file at its beginning, with these manual actions.
     pub fn open(file: ScenarioFile, acts: Vec<Placed>) -> Self {

@@ -11,7 +11,7 @@ use ringside_scene::compare::{Comparison, Pair};
 use ringside_scene::narrate::Sentence;
 use ringside_scene::{Presentation, Scene, Selection, StageView, Timeline, View};
 use ringside_sim::lesson::Spot;
-use ringside_sim::{Act, Snapshot};
+use ringside_sim::{Act, Capacity, Snapshot};
 use std::rc::Rc;
 
 impl Session {
@@ -173,6 +173,11 @@ impl Session {
     /// that the reader has chosen for a lesson's task.
     pub fn tuned_config(&self) -> Config {
         self.deck.stage.tuned_config(&self.deck.run)
+    }
+
+    /// The capacity that goes with [`Session::tuned_config`].
+    pub fn tuned_capacity(&self) -> Capacity {
+        self.deck.stage.tuned_capacity(&self.deck.run)
     }
 
     /// [`Session::tuned_config`], with the value of the slider that is being dragged.

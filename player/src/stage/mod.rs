@@ -24,6 +24,7 @@ use pending::{Pending, RightSide};
 use ringside_core::Config;
 use ringside_scene::StageView;
 use ringside_scene::compare::{Comparison, Progress};
+use ringside_sim::Capacity;
 use ringside_sim::Versus;
 use ringside_sim::lesson::Spot;
 use sketch::Sketch;
@@ -210,6 +211,11 @@ impl Stage {
     pub(crate) fn right_config(&self) -> Option<Config> {
         let comparison = self.comparison()?;
         Some(self.changed_versus().map_or_else(|| comparison.config(), Versus::config))
+    }
+
+    /// The capacity of the comparison's right side, if the sides differ in that.
+    pub(crate) fn right_capacity(&self) -> Option<Capacity> {
+        self.changed_versus().or(self.comparison().map(Comparison::versus))?.capacity()
     }
 
     /// The right side that the visitor has changed, while its comparison is pending.

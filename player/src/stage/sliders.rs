@@ -4,7 +4,7 @@ use super::Stage;
 use crate::run::Run;
 use ringside_core::Config;
 use ringside_scene::text;
-use ringside_sim::{ConfigChange, Setup};
+use ringside_sim::{Capacity, ConfigChange, Setup};
 
 /// One of the three numbers that apply from the next request on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -90,6 +90,11 @@ impl Stage {
     /// that the reader has chosen for a lesson's task.
     pub(crate) fn tuned_config(&self, run: &Run) -> Config {
         self.right_config().or_else(|| run.attempted_config()).unwrap_or_else(|| run.next_config())
+    }
+
+    /// The capacity that goes with [`Stage::tuned_config`].
+    pub(crate) fn tuned_capacity(&self, run: &Run) -> Capacity {
+        self.right_capacity().unwrap_or_else(|| run.snapshot_at(self.own_spot(run).position).capacity)
     }
 
     /// [`Stage::tuned_config`], with the value of the slider that is being dragged.

@@ -5,7 +5,7 @@ use crate::common::Visit;
 use ringside_core::{Span, Time};
 use ringside_player::units::Unit;
 use ringside_player::{Action, Intent, Seek, Session};
-use ringside_sim::{Act, Ratio, Scenario, ScenarioFile, Setup, Step, When, Workload};
+use ringside_sim::{Act, Ratio, Scenario, ScenarioFile, Setup, Step, When, Workload, WorkloadRole};
 
 /// The most events that a seek simulates before the page is painted again.
 const BEFORE_PAINTING: u64 = 6 * AT_ONCE + 1;
@@ -16,7 +16,8 @@ const AHEAD: u64 = 20_000;
 fn long() -> Session {
     let reads = Ratio { numerator: 1, denominator: 2 };
     let lasts = Span::from_secs(60);
-    let load = Workload { clients: 2, rate: 100, keys: 3, zipf: None, reads, lasts };
+    let load =
+        Workload { clients: 2, rate: 100, keys: 3, zipf: None, reads, lasts, role: WorkloadRole::Plain };
     let step = Step { when: When::At(Time::ZERO), act: Act::Workload(load), say: None };
     Session::open(
         Scenario { setup: Setup::bare(), steps: vec![step], ..Scenario::default() }.into(),

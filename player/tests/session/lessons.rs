@@ -7,7 +7,7 @@ use ringside_player::units::Unit;
 use ringside_player::{Action, Restart, Seek, Session};
 use ringside_sim::lesson::{Way, done, walk};
 use ringside_sim::scenario::builtins;
-use ringside_sim::{Act, Ratio, Recording, Scenario, ScenarioFile, Step, When, Workload};
+use ringside_sim::{Act, Ratio, Recording, Scenario, ScenarioFile, Step, When, Workload, WorkloadRole};
 
 fn lessons() -> impl Iterator<Item = (&'static str, ScenarioFile)> {
     let all = builtins().map(|(name, text)| (name, ScenarioFile::parse(text).expect(name)));
@@ -114,6 +114,7 @@ fn a_stop_behind_much_that_is_not_known_yet_is_far() {
         zipf: None,
         reads: Ratio::ZERO,
         lasts: Span::from_secs(30),
+        role: WorkloadRole::Plain,
     });
     let begin = Time::from_micros(100_000);
     scenario.steps.push(Step { when: When::At(begin), act, say: None });

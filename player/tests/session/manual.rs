@@ -4,7 +4,7 @@ use crate::common::Visit;
 use crate::{AT_ONCE, sandbox};
 use ringside_core::{NodeId, Span, Time};
 use ringside_player::{Action, Intent, Seek};
-use ringside_sim::{Act, LinkChange, Ratio, Workload};
+use ringside_sim::{Act, LinkChange, Ratio, Workload, WorkloadRole};
 
 /// Simulating more events than this takes noticeably long.
 const NOTICED: u64 = 2_000;
@@ -41,6 +41,7 @@ fn it_is_known_before_an_act_whether_it_takes_long() {
         zipf: None,
         reads: Ratio { numerator: 1, denominator: 2 },
         lasts: Span::from_secs(80),
+        role: WorkloadRole::Plain,
     })));
     assert!(!session.acts_slowly() && !session.returns_slowly());
     while session.recording().len() <= 2 * NOTICED && session.run_on(AT_ONCE) {}

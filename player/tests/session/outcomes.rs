@@ -5,7 +5,7 @@ use crate::sandbox;
 use ringside_core::{Key, Kind, NodeId, Span};
 use ringside_player::units::Unit;
 use ringside_player::{Action, Intent, Seek, Session};
-use ringside_sim::{Act, Matcher, Ratio, Workload};
+use ringside_sim::{Act, Matcher, Ratio, Workload, WorkloadRole};
 
 /// Plays until the clock stops by itself; returns how many milliseconds that took.
 fn watch(session: &mut Session) -> f64 {
@@ -99,7 +99,15 @@ fn a_release_plays_until_what_was_held_has_arrived_or_shows_at_once() {
 fn a_workload_plays_to_its_end_in_bounded_time_and_what_is_done_meanwhile_happens_in_its_midst() {
     let mut session = sandbox();
     let reads = Ratio { numerator: 1, denominator: 2 };
-    let load = Workload { clients: 3, rate: 20, keys: 5, zipf: None, reads, lasts: Span::from_secs(10) };
+    let load = Workload {
+        clients: 3,
+        rate: 20,
+        keys: 5,
+        zipf: None,
+        reads,
+        lasts: Span::from_secs(10),
+        role: WorkloadRole::Plain,
+    };
     session.send(Action::Act(Act::Workload(load)));
     for _ in 0..100 {
         session.frame(16.0);

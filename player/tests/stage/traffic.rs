@@ -7,7 +7,7 @@ use ringside_scene::{Selection, Shape, Size, StageView};
 use ringside_sim::challenge::Tunable;
 use ringside_sim::traffic::Counts;
 use ringside_sim::tuning::{Pick, Tune};
-use ringside_sim::{Act, Ratio, ScenarioFile, Workload};
+use ringside_sim::{Act, Ratio, ScenarioFile, Workload, WorkloadRole};
 
 const C: NodeId = NodeId(2);
 const D: NodeId = NodeId(3);
@@ -15,7 +15,15 @@ const D: NodeId = NodeId(3);
 /// Starts 1,200 requests, over 12 seconds.
 fn start(session: &mut Session) {
     let lasts = Span::from_secs(12);
-    let load = Workload { clients: 3, rate: 100, keys: 5, zipf: None, reads: Ratio::new(1, 2), lasts };
+    let load = Workload {
+        clients: 3,
+        rate: 100,
+        keys: 5,
+        zipf: None,
+        reads: Ratio::new(1, 2),
+        lasts,
+        role: WorkloadRole::Plain,
+    };
     session.send(Action::Act(Act::Workload(load)));
 }
 

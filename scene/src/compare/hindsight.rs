@@ -143,9 +143,11 @@ impl Repetition {
     fn of(run: &Recording, op: &Op, position: u64) -> Option<Self> {
         let end = op.end_by(position).filter(|_| !op.is_of_workload())?;
         let [then, now] = [op.start_at, position].map(|at| run.snapshot(at));
+        let [earlier, later] =
+            [op.start_at, position].map(|at| run.trace().capacity_in_force(run.setup(), at).own);
         let change =
-            ConfigChange { capacity: Some(now.capacity), ..ConfigChange::between(&then.config, &now.config) };
-        let versus = Versus::of(&change, run.setup(), &then.config).against(vec![then.capacity]);
+            ConfigChange { capacity: Some(later), ..ConfigChange::between(&then.config, &now.config) };
+        let versus = Versus::of(&change, run.setup(), &then.config).against(vec![earlier]);
         Some(Self {
             twin: at_once(run.twin(op.start_at..=end.position, &versus, most_events(run))).ok()?,
             versus,

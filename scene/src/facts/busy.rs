@@ -7,7 +7,7 @@ use ringside_core::{NodeId, Span, Time};
 use ringside_sim::snapshot::Work;
 use ringside_sim::trace::{WorkFact, WorkRecord};
 use ringside_sim::traffic::Traffic;
-use ringside_sim::{Act, Capacity, NodeState, Recording, Slice};
+use ringside_sim::{Act, Capacity, NodeState, Recording, Slice, Workload, WorkloadRole};
 use std::ops::Range;
 
 const SECOND: Span = Span::from_secs(1);
@@ -44,7 +44,7 @@ impl Utilization {
         let sending = Schedule::shown(view)?.times();
         let now = if view.is_under_load() { view.snapshot.at.min(sending.end) } else { sending.end };
         let position = position_before(run, sending.end).min(view.position);
-        let capacity = run.trace().capacity_at(view.setup(), position);
+        let capacity = capacity_under_load(view);
         capacity.limit()?;
         let has_ended = now == sending.end;
         let times = if has_ended {
@@ -130,9 +130,19 @@ impl Busy {
 
 /// Whether the nodes have a capacity at any time of a story.
 pub(crate) fn has_capacity(run: &Recording) -> bool {
-    let sets_limit =
-        |act: &Act| matches!(act, Act::Set(change) if change.capacity.and_then(Capacity::limit).is_some());
+    let sets_limit = |act: &Act| {
+        matches!(act, Act::Set(change) if change.capacity.and_then(Capacity::limit).is_some())
+            || matches!(act, Act::Workload(Workload { role: WorkloadRole::Limited(_), .. }))
+    };
     run.setup().capacity.limit().is_some() || actions(run).any(sets_limit)
+}
+
+/// The capacity in force while a view's workloads send. Afterwards it is the one that their last request has met.
+pub(crate) fn capacity_under_load(view: &View<'_>) -> Capacity {
+    match view.begun().iter().rfind(|op| op.is_of_workload()).filter(|_| view.snapshot.loads == 0) {
+        Some(last) => view.trace().capacity_at(view.setup(), last.start_at),
+        None => view.snapshot.capacity,
+    }
 }
 
 /// Whether a message or a request waits in a node's queue.

@@ -16,6 +16,8 @@ use std::sync::Arc;
 
 /// No ring has room for more keys.
 const MOST_KEYS: usize = 120;
+/// Of more keys than that, one that is less likely than the first by this factor is drawn only if it fails.
+const COLD_FACTOR: f64 = 12.0;
 /// A hot key has at least one in this many requests, and this many times as many as the average other key.
 const HOT_ONE_IN: usize = 10;
 const HOT_FACTOR: f64 = 2.0;
@@ -121,7 +123,9 @@ impl Demand {
             named.extend((!named.contains(&key)).then_some(key));
         }
         let likeliest = widest.into_iter().flat_map(Workload::keys_by_chance).take(MOST_KEYS);
-        let others = likeliest.filter(|key| !named.contains(&key)).map(|key| demand(&key));
+        let warm = widest.map_or(0, warm_keys);
+        let shown = likeliest.enumerate().filter(|(index, key)| *index < warm || failing.contains(key));
+        let others = shown.filter(|(_, key)| !named.contains(&key)).map(|(_, key)| demand(&key));
         let ranked =
             named.iter().map(|key| KeyDemand { is_named: true, ..demand(key) }).chain(others).collect();
         Keys {
@@ -150,6 +154,14 @@ pub(crate) fn extremes(view: &View<'_>, loads: &[Load]) -> Option<[Load; 2]> {
 pub(crate) fn is_uneven(view: &View<'_>, loads: &[Load]) -> bool {
     extremes(view, loads)
         .is_some_and(|[busiest, idlest]| exceeds(busiest.served as f64, idlest.served as f64, UNEVEN_FACTOR))
+}
+
+/// The number of a workload's likeliest keys that are not [cold](COLD_FACTOR). Those would only blink as their requests come and go.
+fn warm_keys(workload: &Workload) -> usize {
+    match workload.zipf.filter(|_| workload.keys as usize > MOST_KEYS) {
+        Some(thousandths) => libm::round(libm::pow(COLD_FACTOR, 1_000.0 / f64::from(thousandths))) as usize,
+        None => MOST_KEYS,
+    }
 }
 
 /// Sorts the most requested key first, and `key2` before `key10`.

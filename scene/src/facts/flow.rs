@@ -3,6 +3,7 @@
 //! A true hop is shorter than a frame. So a message departs when it was sent, and then takes a *hop* of about half a second of
 //! playback. The flow depends only on the run and the moment.
 
+use super::busy::capacity_under_load;
 use super::is_manual;
 use super::load::{Schedule, load_duration, scripted_playing_time};
 use super::probe::is_probe;
@@ -89,7 +90,7 @@ impl Flow {
         let rates = Schedule::of(view.trace(), view.position)?.rates_until(view.snapshot.at);
         // A coordinator is usually a replica itself, and some requests are forwarded to it.
         let messages = f64::from(view.snapshot.replicas()) - 0.5;
-        let density = if view.snapshot.capacity.limit().is_some() { AMONG_QUEUES } else { 1.0 };
+        let density = if capacity_under_load(view).limit().is_some() { AMONG_QUEUES } else { 1.0 };
         let one_in = |rate: u64| round_count(rate as f64 * hop / 1e6 * messages / (most * density)) as usize;
         Some(Self {
             samples: rates.into_iter().map(|(since, rate)| (since, one_in(rate))).collect(),

@@ -1,6 +1,7 @@
 //! The faults, membership changes and changed settings that a workload meets, each with its times.
 
 use super::faults::stretches;
+use super::load::Schedule;
 use crate::View;
 use ringside_core::order::by_number;
 use ringside_core::{NodeId, Time, Want};
@@ -9,7 +10,6 @@ use ringside_sim::faults::{Fault, FaultPeriod, LinkFault};
 use ringside_sim::lesson::Spot;
 use ringside_sim::vocabulary::SETTINGS;
 use ringside_sim::{Act, ConfigChange};
-use std::ops::Range;
 
 /// Something that holds for a while, or happens at one instant.
 #[derive(Clone, Debug)]
@@ -52,11 +52,13 @@ pub(crate) enum MemberChange {
     Replacement,
 }
 
-/// The incidents up to the view's position that touch the `times` at which workloads send, or the wait for their last answer, in the
-/// order in which they began. Settings from before that range are no change to it, and are left out.
-pub(crate) fn within(view: &View<'_>, times: &Range<Time>) -> Vec<Incident> {
+/// The incidents up to the view's position that touch the times at which workloads send, or the wait for their last answer, in the
+/// order in which they began. Settings from before the first request or after the last are left out.
+pub(crate) fn within(view: &View<'_>, schedule: &Schedule) -> Vec<Incident> {
+    let times = schedule.times();
+    let is_change = |it: &Incident| times.start < it.from.at && it.from.at < schedule.after_last_request();
     let mut incidents = faults(view);
-    incidents.extend(settings(view).into_iter().filter(|it| it.from.at > times.start));
+    incidents.extend(settings(view).into_iter().filter(is_change));
     // A fault after the last request was sent can still make it fail.
     let last_answer = view.load_period().and_then(|period| period.ends);
     let end = last_answer.map(|position| view.trace().time_of(position).max(times.end));

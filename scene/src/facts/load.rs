@@ -38,13 +38,13 @@ impl Schedule {
         {
             if let Some(Act::Workload(load)) = event.act() {
                 // The rates of two workloads add up only if the first still has requests to send.
-                let sent = all.iter_mut().filter(|it| it.last < event.at);
+                let sent = all.iter_mut().filter(|it| it.last < event.at || load.role.continues());
                 sent.for_each(|it| it.times.end = it.times.end.min(event.at));
                 all.push(Sending {
                     rate: load.rate,
                     reads: load.reads,
                     times: event.at..event.at + load.lasts,
-                    last: event.at + load.moment(load.operations().saturating_sub(1)),
+                    last: event.at + load.last_moment(),
                 });
             } else if let Some(Act::StopWorkloads) = event.act() {
                 // A request may have been sent at the very time of the stop.
@@ -60,6 +60,12 @@ impl Schedule {
     pub(crate) fn times(&self) -> Range<Time> {
         let start = self.0[0].times.start;
         start..self.0.iter().map(|it| it.times.end).fold(start, Time::max)
+    }
+
+    /// The time just after the last request. A setting from then on governs none of them.
+    pub(crate) fn after_last_request(&self) -> Time {
+        let ends = self.0.iter().map(|it| it.times.end.min(it.last + Span::from_micros(1)));
+        ends.fold(self.0[0].times.start, Time::max)
     }
 
     /// The time for which the workloads send, added up.
@@ -81,6 +87,14 @@ impl Schedule {
             changes.map(|at| (at, self.rate_at(at))).filter(|(_, rate)| *rate > 0).collect();
         by_number(&mut rates, |(at, _)| at.as_micros());
         rates
+    }
+
+    /// The time of the latest change of the rate up to `until`, if that has lowered it.
+    pub(crate) fn lowered_at(&self, until: Time) -> Option<Time> {
+        let mut rates = self.rates_until(until);
+        rates.dedup_by_key(|(_, rate)| *rate);
+        let [.., (_, before), (at, after)] = rates[..] else { return None };
+        (after < before).then_some(at)
     }
 
     /// The number of requests a second at a time.
@@ -116,7 +130,7 @@ pub(crate) fn latest_press(recording: &Recording, position: u64) -> Option<u64> 
             .all(|it| it.last < placed.at || it.times.end <= placed.at + Span::from_micros(1))
     };
     let mut acts = recording.own_acts().iter().rev().filter(|placed| placed.after < position);
-    acts.find(|placed| matches!(placed.act, Act::Workload(_)))
+    acts.find(|placed| matches!(placed.act, Act::Workload(load) if !load.role.continues()))
         .filter(|placed| is_alone(placed))
         .map(|placed| placed.after + 1)
 }
@@ -132,6 +146,17 @@ pub fn counted_since(recording: &Recording, position: u64) -> u64 {
 /// The position after which a view's picture counts requests.
 pub(crate) fn shown_since(view: &View<'_>) -> u64 {
     counted_since(view.recording, view.position)
+}
+
+/// The time that the timeline at a position calls 0. A visitor's traffic counts from its start, and a file's has the times of its steps.
+pub(crate) fn origin_of_timeline(recording: &Recording, position: u64) -> Time {
+    latest_press(recording, position).map_or(Time::ZERO, |press| recording.trace().time_of(press))
+}
+
+/// A time as a view's timeline has it. What began before its [origin](origin_of_timeline) is at 0.
+pub(crate) fn on_timeline(view: &View<'_>, at: Time) -> Span {
+    let origin = origin_of_timeline(view.recording, view.position);
+    at.max(origin).since(origin)
 }
 
 /// Whether nothing follows this position, and not only because of the memory limit.

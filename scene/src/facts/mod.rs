@@ -43,6 +43,7 @@ pub(crate) mod relief;
 pub(crate) mod replicas;
 pub(crate) mod rows;
 pub(crate) mod sample;
+pub(crate) mod scaling;
 pub(crate) mod series;
 pub(crate) mod sharing;
 pub(crate) mod siblings;

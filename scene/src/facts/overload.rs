@@ -1,15 +1,18 @@
 //! Whether overload explains a workload's failed or slow requests, and what overloads the nodes.
 
-use super::busy::{Busy, earlier, whole_seconds};
+use super::busy::{Busy, capacity_under_load, earlier, whole_seconds};
 use super::load::{Schedule, begun_workloads, shown_since};
 use super::situation::has_plain_quorums;
 use crate::View;
 use ringside_core::order::by_number;
-use ringside_core::{Key, NodeId, Quorum, Span, Time};
+use ringside_core::{Key, NodeId, Quorum, Span, Time, Want};
+use ringside_sim::faults::Fault;
 use ringside_sim::{Op, Slice, Trace, Workload};
 use std::ops::Range;
 
 const SECOND: Span = Span::from_secs(1);
+/// The time after a relief in which requests still meet the earlier queues, and a join's keys are still handed over.
+pub(crate) const SETTLING: Span = Span::from_millis(750);
 /// The slow requests are the slowest one in this many of those that succeed.
 const SLOW_ONE_IN: usize = 10;
 /// A node that is busy for at most this many per cent of the time has capacity to spare.
@@ -22,37 +25,65 @@ pub(crate) struct Overload {
     /// How many requests have failed because of it. If none has, the slow ones have spent most of their time in queues.
     pub(crate) failures: usize,
     pub(crate) source: Source,
+    pub(crate) strain: Strain,
+}
+
+/// What the clients ask of the nodes, and what each can do.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Strain {
+    /// The requests a second.
+    pub(crate) rate: u64,
+    /// The number of replicas that each request goes to; `None` if gets go to fewer than puts.
+    pub(crate) copies: Option<u64>,
+    pub(crate) capacity: u64,
 }
 
 /// What overloads the nodes. A source is named only if the work that it must cause exceeds the capacity.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Source {
-    /// The requests for this key alone exceed the `capacity` of its replicas.
-    HotKey {
-        key: Key,
-        capacity: u64,
-    },
-    /// The requests exceed the capacity of all running nodes together, however they are spread.
-    SmallCluster {
-        rate: u64,
-        /// The number of replicas that each request goes to; `None` if gets go to fewer than puts.
-        copies: Option<u64>,
-        nodes: usize,
-        capacity: u64,
-    },
+    /// The requests for this key alone exceed the capacity of its replicas.
+    HotKey(Key),
+    /// The requests exceed the capacity of this many running nodes together, however they are spread.
+    SmallCluster(usize),
     /// Neither is certain, and other nodes have capacity to spare.
     UnevenLoad,
     Unknown,
 }
 
+/// The time of the latest join's end or lower rate under a view's workloads. The nodes need [`SETTLING`] to work off their queues.
+pub(crate) fn latest_relief(view: &View<'_>) -> Option<Time> {
+    let schedule = Schedule::shown(view)?;
+    let joins =
+        view.recording.faults().all().iter().filter(|it| matches!(it.fault, Fault::Change(_, Want::Join)));
+    let ends = joins.filter_map(|join| join.to).filter(|end| end.position <= view.position).map(|end| end.at);
+    ends.chain(schedule.lowered_at(view.snapshot.at)).max().filter(|at| *at > schedule.times().start)
+}
+
+/// Whether the requests after the [latest relief](latest_relief) are still too few to show its effect.
+pub(crate) fn is_settling(view: &View<'_>) -> bool {
+    latest_relief(view).is_some_and(|at| view.snapshot.at < at + SETTLING + SECOND)
+}
+
+/// The time from which the requests show the effect of the latest relief; 0 without one, and [until they do](is_settling).
+pub(crate) fn settled_since(view: &View<'_>) -> Time {
+    latest_relief(view).filter(|_| !is_settling(view)).map_or(Time::ZERO, |at| at + SETTLING)
+}
+
 impl Overload {
     /// The overload in the current second of a running workload and in the one before it, among the requests since a position.
     pub(crate) fn now(view: &View<'_>, since: u64) -> Option<Self> {
-        view.snapshot.capacity.limit()?;
+        let capacity = Some(capacity_under_load(view)).filter(|it| it.limit().is_some())?;
         let start = Schedule::shown(view)?.times().start;
         let now = view.snapshot.at;
-        let from = earlier(whole_seconds(start, now), SECOND).max(view.trace().time_of(since));
-        Self::during(view, from..now + Span::from_micros(1))
+        let recent = earlier(whole_seconds(start, now), SECOND).max(settled_since(view));
+        let of = |from: Time| Self::during(view, from..now + Span::from_micros(1));
+        // The first requests after an action take a while to end. Until then, long queues show that the overload goes on.
+        let full = capacity.queue_length(view.snapshot.config.timeout);
+        let has_long_queue =
+            || view.snapshot.nodes.iter().any(|node| node.runs() && 2 * node.queue.len() > full);
+        let acted = view.trace().time_of(since);
+        let is_early = now.since(acted) < SECOND && has_long_queue();
+        is_early.then(|| of(recent)).flatten().or_else(|| of(recent.max(acted)))
     }
 
     /// The overload of all counted requests. Its nodes and its source are those of the first second that was at least half as bad
@@ -81,8 +112,8 @@ impl Overload {
         })
     }
 
-    /// The overload of the requests that began within a range of time. The view's snapshot is of that time.
-    fn during(view: &View<'_>, times: Range<Time>) -> Option<Self> {
+    /// The overload of the requests that began within a range of time. The view's snapshot has the cluster of that time.
+    pub(super) fn during(view: &View<'_>, times: Range<Time>) -> Option<Self> {
         let trace = view.trace();
         let ops = begun_during(view, &times);
         let ended = || ops.iter().filter(|op| op.end_by(view.position).is_some());
@@ -102,37 +133,52 @@ impl Overload {
         let has_spare =
             loads.iter().any(|it| is_member(it.node) && !nodes.contains(&it.node) && it.percent <= SPARE);
         let otherwise = if has_spare { Source::UnevenLoad } else { Source::Unknown };
-        Some(Self { nodes, failures, source: Source::of(view, ops).unwrap_or(otherwise) })
+        let strain = Strain::of(view, ops.last()?.start)?;
+        Some(Self { nodes, failures, source: Source::of(view, ops, strain).unwrap_or(otherwise), strain })
     }
+}
+
+impl Strain {
+    /// Whether this many nodes would have capacity to spare if the requests were spread evenly.
+    pub(crate) fn leaves_spare(self, nodes: usize) -> bool {
+        self.copies.is_some_and(|copies| 100 * self.rate * copies <= SPARE * self.capacity * nodes as u64)
+    }
+
+    fn of(view: &View<'_>, at: Time) -> Option<Self> {
+        let reads_all = has_plain_quorums(view) && !view.snapshot.config.reads_only_needed();
+        Some(Self {
+            rate: Schedule::shown(view)?.rate_at(at),
+            copies: reads_all.then(|| replicas(view)),
+            capacity: capacity_under_load(view).limit()?.into(),
+        })
+    }
+}
+
+fn replicas(view: &View<'_>) -> u64 {
+    u64::from(view.snapshot.replicas()).min(view.snapshot.plan.members().len() as u64)
 }
 
 impl Source {
     /// The source that the rate of the latest requests proves, if any.
-    fn of(view: &View<'_>, ops: Slice<'_, Op>) -> Option<Self> {
+    fn of(view: &View<'_>, ops: Slice<'_, Op>, Strain { rate, copies, capacity }: Strain) -> Option<Self> {
         let now = view.snapshot;
-        let capacity = u64::from(now.capacity.limit()?);
-        let rate = Schedule::shown(view)?.rate_at(ops.last()?.start);
         let members = now.plan.members();
-        let replicas = u64::from(now.replicas()).min(members.len() as u64);
-        let reads_all = has_plain_quorums(view) && !now.config.reads_only_needed();
+        let replicas = replicas(view);
+        let reads_all = copies.is_some();
         let units = |op: &Op| if op.kind.is_write() || reads_all { replicas } else { 1 };
         // The sample gives the mix of requests, and the schedule their rate.
         let exceeds = |units: u64, nodes: u64| rate * units > nodes * capacity * ops.len() as u64;
         let likeliest =
             begun_workloads(view.trace(), view.position).flat_map(Workload::keys_by_chance).next()?;
         if exceeds(ops.iter().filter(|op| op.key == likeliest).map(units).sum(), replicas) {
-            return Some(Self::HotKey { key: likeliest, capacity });
+            return Some(Self::HotKey(likeliest));
         }
         // The work of a replica that has stopped falls to other nodes only if they stand in for it.
         let nodes = members.iter().filter(|node| view.runs(**node)).count();
         let has_fallbacks = now.config.quorum == Quorum::Sloppy && reads_all && nodes as u64 >= replicas;
         let does_all_work = !now.is_split() && (nodes == members.len() || has_fallbacks);
-        (does_all_work && exceeds(ops.iter().map(units).sum(), nodes as u64)).then(|| Self::SmallCluster {
-            rate,
-            copies: reads_all.then_some(replicas),
-            nodes,
-            capacity,
-        })
+        (does_all_work && exceeds(ops.iter().map(units).sum(), nodes as u64))
+            .then_some(Self::SmallCluster(nodes))
     }
 }
 

@@ -113,7 +113,7 @@ impl Survey {
 /// The *phases* of a timeline: its bars, divided wherever an incident begins or ends. A bar in which that happens is a phase of its own.
 fn phases(view: &View<'_>, grid: &Grid) -> Vec<Range<u64>> {
     let schedule = Schedule::shown(view);
-    let incidents = schedule.into_iter().flat_map(|it| incidents::within(view, &it.times()));
+    let incidents = schedule.into_iter().flat_map(|it| incidents::within(view, &it));
     let moments = incidents.flat_map(|it| [Some(it.from.at), it.end()]).flatten();
     let bars = moments.map(|at| grid.ended_by(at)).flat_map(|bar| [bar, (bar + 1).min(grid.bars)]);
     let mut edges: Vec<u64> = bars.chain([0, grid.bars]).collect();

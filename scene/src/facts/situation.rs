@@ -1,17 +1,17 @@
 //! What is happening to the requests of a running workload, and why.
 //!
-//! Only the requests since the latest fault or setting count. Most findings rest on the first request that shows them, so they hold
+//! Only the requests since the latest fault, setting or change of the rate count. Most findings rest on the first request that shows them, so they hold
 //! until the next action, and a caption need not change with the counts.
 
 use super::cause::Reach;
-use super::overload::Overload;
+use super::overload::{Overload, settled_since};
 use super::series::RequestKind;
 use super::totals::TrafficHarm;
 use crate::View;
 use ringside_core::{Kind, Level, NodeId, Quorum, Span, Time};
 use ringside_sim::check::Staleness;
 use ringside_sim::faults::Fault;
-use ringside_sim::{Act, NodeState, Op, OpOutcome, Slice};
+use ringside_sim::{Act, NodeState, Op, OpOutcome, Slice, WorkloadRole};
 
 /// A failure that has no lasting cause is news for this long, which is the time to read about it.
 const RECENT_FAILURE: Span = Span::from_secs(2);
@@ -19,6 +19,8 @@ const RECENT_FAILURE: Span = Span::from_secs(2);
 const FIRST_EFFECTS: Span = Span::from_secs(1);
 /// The number of requests after an action from which the usual course of a request is concluded.
 const SAMPLE: usize = 200;
+/// The number of stale gets that are examined for a cause. Each takes a replay.
+const FIRST_STALE: usize = 5;
 
 pub(crate) struct Situation<'a> {
     /// The latest action other than a request, with its position. `None` if that was before this workload.
@@ -114,12 +116,17 @@ impl<'a> Situation<'a> {
 
 /// See [`Situation::action`].
 pub(crate) fn latest_action<'a>(view: &View<'a>) -> Option<(u64, &'a Act)> {
+    latest_action_where(view, |_| true)
+}
+
+/// As [`latest_action`], among those that `counts` accepts.
+pub(crate) fn latest_action_where<'a>(view: &View<'a>, counts: fn(&Act) -> bool) -> Option<(u64, &'a Act)> {
     let acts = view.trace().acts().take_while(|(position, _)| *position <= view.position);
     let changes = acts.filter_map(|(position, event)| {
         let act = event.act()?;
-        let is_of_clients =
-            matches!(act, Act::Operation(_) | Act::Workload(_) | Act::StopWorkloads | Act::Note);
-        (!is_of_clients).then_some((position, act))
+        let is_of_clients = matches!(act, Act::Operation(_) | Act::StopWorkloads | Act::Note)
+            || matches!(act, Act::Workload(load) if load.role != WorkloadRole::NewRate);
+        (!is_of_clients && counts(act)).then_some((position, act))
     });
     changes.last().filter(|(position, _)| *position > start_of_load(view))
 }
@@ -147,7 +154,7 @@ impl Trouble {
 }
 
 impl<'a> Requests<'_, 'a> {
-    fn all(&self) -> impl DoubleEndedIterator<Item = &'a Op> + use<'a> {
+    fn all(&self) -> impl DoubleEndedIterator<Item = &'a Op> + Clone + use<'a> {
         self.ops.iter().filter(|op| op.is_of_workload())
     }
 
@@ -214,7 +221,10 @@ impl<'a> Requests<'_, 'a> {
         if shed.len() > others.len()
             && let Some(overload) = Overload::now(self.view, self.since)
         {
-            return Some(Cause::Overload(overload));
+            // Near the limit, some seconds have no failure. The caption does not change with them.
+            let settled = settled_since(self.view);
+            let failures = shed.iter().filter(|op| op.start >= settled).count().max(overload.failures);
+            return Some(Cause::Overload(Overload { failures, ..overload }));
         }
         let Some(latest) = others.first() else { return Some(Cause::PastOverload) };
         let failed = || {
@@ -290,23 +300,30 @@ impl<'a> Requests<'_, 'a> {
             return None;
         }
         let gets = self.all().filter(|op| !op.kind.is_write() && op.end_by(position).is_some());
-        let get = gets
-            .filter(|op| recording.is_stale(op))
-            .min_by_key(|op| op.end.as_ref().map(|end| end.position))?;
-        let write = recording.missed_write(get)?;
-        let cause = recording.staleness(write, get);
-        let (now, [reader, writer]) = (self.view.snapshot, [get, write].map(handler));
-        let is_across = now.is_split()
-            && self.view.runs(reader)
-            && self.view.runs(writer)
-            && !now.reachable(reader, writer);
-        if is_across
+        let stale = gets.filter(|op| recording.is_stale(op));
+        let now = self.view.snapshot;
+        // The first stale gets of a partition may have missed a write that was in flight when it began.
+        if now.is_split()
             && now.config.quorum == Quorum::Sloppy
-            && matches!(cause, Some(Staleness::Fallback { .. }))
+            && stale.clone().take(FIRST_STALE).any(|get| self.has_missed_other_side(get))
         {
             return Some(Cause::StaleAcrossPartition);
         }
-        Some(Cause::Stale(write, cause))
+        let get = stale.min_by_key(|op| op.end.as_ref().map(|end| end.position))?;
+        let write = recording.missed_write(get)?;
+        Some(Cause::Stale(write, recording.staleness(write, get)))
+    }
+
+    /// Whether a fallback has let a get miss a write that was coordinated where its own coordinator cannot reach.
+    fn has_missed_other_side(&self, get: &Op) -> bool {
+        let recording = self.view.recording;
+        recording.missed_write(get).is_some_and(|write| {
+            let [reader, writer] = [get, write].map(handler);
+            self.view.runs(reader)
+                && self.view.runs(writer)
+                && !self.view.snapshot.reachable(reader, writer)
+                && matches!(recording.staleness(write, get), Some(Staleness::Fallback { .. }))
+        })
     }
 
     fn course(&self, trouble: Option<&Trouble>) -> Option<Course> {

@@ -7,8 +7,9 @@ use crate::facts::answer::{Flaw, crashed_handler};
 use crate::facts::hidden_causes::{
     forwarded_in_vain, found_down, has_piled_up, is_superseded, lacked_fallbacks,
 };
+use crate::facts::load::origin_of_timeline;
 use crate::facts::succeeded;
-use ringside_core::{Key, NodeId, Time};
+use ringside_core::{Key, NodeId};
 use ringside_sim::trace::OpKind;
 use ringside_sim::{Op, Recording};
 
@@ -23,13 +24,16 @@ pub(crate) fn of_subject(run: &Recording, op: &Op, missed: Option<&Op>) -> Sente
     };
     let back = missed.map(|write| format!("Step back for the {} that it missed.", write.kind.name()));
     let is_local = succeeded(op, op.start_at);
-    Sentence::new(format!("This {} at {} {outcome}.", op.kind.name(), start(op)), back.unwrap_or_default())
-        .and(if is_local && missed.is_none() { "The coordinator’s own copy was enough." } else { "" })
+    Sentence::new(
+        format!("This {} at {} {outcome}.", op.kind.name(), start(run, op)),
+        back.unwrap_or_default(),
+    )
+    .and(if is_local && missed.is_none() { "The coordinator’s own copy was enough." } else { "" })
 }
 
 /// Why a close-up has a write before its get.
-pub(crate) fn of_missed_write(write: &Op, get: &Op) -> Sentence {
-    Sentence::new(format!("The get at {} missed this {}.", start(get), write.kind.name()), "")
+pub(crate) fn of_missed_write(run: &Recording, write: &Op, get: &Op) -> Sentence {
+    Sentence::new(format!("The get at {} missed this {}.", start(run, get), write.kind.name()), "")
 }
 
 /// The checkers' cause for a write that a get has missed; `None` if they know none.
@@ -77,8 +81,9 @@ pub(crate) fn of_piled_up_siblings(view: &View<'_>, key: &Key) -> Option<String>
         .then(|| format!("Most siblings of {name} are puts that timed out, but took effect."))
 }
 
-fn start(op: &Op) -> String {
-    text::rounded(op.start.since(Time::ZERO))
+/// The start of a request, as the traffic's timeline has it.
+fn start(run: &Recording, op: &Op) -> String {
+    text::rounded(op.start.since(origin_of_timeline(run, op.start_at)))
 }
 
 /// `C was`, or `C and D were`.

@@ -13,6 +13,7 @@ pub mod next;
 pub(crate) mod overload;
 pub(crate) mod prose;
 mod recovery;
+pub(crate) mod scaling;
 pub(crate) mod settings;
 pub(crate) mod shorten;
 pub(crate) mod shortfalls;

@@ -4,7 +4,7 @@ use super::narrate::Sentence;
 use super::text::{self, counted, grouped};
 use crate::View;
 use crate::facts::busy::{Busy, Utilization};
-use crate::facts::overload::{Overload, Source};
+use crate::facts::overload::{Overload, Source, Strain};
 use ringside_core::NodeId;
 use ringside_sim::check::words;
 use ringside_sim::trace::Wait;
@@ -14,50 +14,60 @@ pub(crate) const HAS_PASSED: &str = "Overload made some requests fail, and has p
 
 /// The caption of a running workload. It names no node, since those near their limit keep changing.
 pub(crate) fn live(overload: &Overload) -> Sentence {
-    let harm = if overload.failures > 0 { "some requests fail" } else { "requests wait in queues" };
-    let number = |number: u64| grouped(number as usize);
+    let harm = harm(overload);
+    let Strain { rate, copies, capacity } = overload.strain;
+    let asked = copies.filter(|copies| *copies > 1).map(|copies| {
+        let (rate, units) = (number(rate), number(rate * copies));
+        format!("{rate} requests a second, each to {copies} replicas, are {units} reads and writes")
+    });
     match overload.source {
-        Source::HotKey { ref key, capacity } => Sentence::new(
+        Source::HotKey(ref key) => Sentence::new(
             format!("The hot key {} overloads its replicas, so {harm}.", text::brief(key.as_str())),
             format!(
                 "It alone needs more than a node’s {} a second, so more nodes would not help.",
                 number(capacity)
             ),
         ),
-        Source::SmallCluster { rate, copies, nodes, capacity } => {
+        Source::SmallCluster(nodes) => {
             let supply = format!("{} can do {}", counted(nodes, "node"), number(capacity * nodes as u64));
-            let rest = match copies {
-                Some(1) | None => {
-                    format!("{supply} reads and writes a second, and the requests need more.")
-                }
-                Some(copies) => format!(
-                    "{} requests a second, each to {copies} replicas, are {} reads and writes; {supply}.",
-                    number(rate),
-                    number(rate * copies)
-                ),
+            let rest = match asked {
+                Some(asked) => format!("{asked}; {supply}."),
+                None => format!("{supply} reads and writes a second, and the requests need more."),
             };
             Sentence::new(format!("The cluster is too small, so {harm}."), rest)
         }
-        Source::UnevenLoad => {
-            Sentence::new(format!("Not every node keeps up, so {harm}."), "Others have capacity to spare.")
+        Source::UnevenLoad | Source::Unknown => {
+            let spread = if overload.source == Source::UnevenLoad { ", spread unevenly" } else { "" };
+            let rest = match asked {
+                Some(asked) => format!("{asked}{spread}; a node can do {}.", number(capacity)),
+                None => format!("A node can do {} reads and writes a second.", number(capacity)),
+            };
+            Sentence::new(format!("The busiest nodes cannot keep up, so {harm}."), rest)
         }
-        Source::Unknown => Sentence::new(format!("Not every node keeps up, so {harm}."), ""),
     }
+}
+
+fn harm(overload: &Overload) -> &'static str {
+    if overload.failures > 0 { "some requests fail" } else { "requests wait in queues" }
+}
+
+pub(super) fn number(number: u64) -> String {
+    grouped(number as usize)
 }
 
 /// What overload has done to a workload's requests, of which `failed` have failed.
 pub(crate) fn so_far(view: &View<'_>, overload: &Overload, failed: usize) -> String {
     let nodes = text::few(view, &overload.nodes);
     let source = match &overload.source {
-        Source::HotKey { key, .. } => {
+        Source::HotKey(key) => {
             format!("the hot key {} was too much for its replicas", text::brief(key.as_str()))
         }
-        Source::SmallCluster { rate, nodes, .. } => {
+        Source::SmallCluster(nodes) => {
             let were = if *nodes == 1 { "was" } else { "were" };
             format!(
                 "{} {were} too few for {} requests a second",
                 counted(*nodes, "node"),
-                grouped(*rate as usize)
+                number(overload.strain.rate)
             )
         }
         Source::UnevenLoad => format!("{nodes} could not keep up, while others had capacity to spare"),

@@ -253,11 +253,15 @@ pub(crate) fn of_relief(view: &View<'_>, relief: &Relief) -> String {
             format!("The busiest node, {node}, went from {before} of the requests to {after}.")
         }
         Gain::IdleRange => {
-            format!("The busiest node, {node}, still serves {after}: it gave up no key that is in use.")
+            format!(
+                "The busiest node, {node}, still serves {after} of the requests: it gave up no key that is in use."
+            )
         }
         Gain::Nothing if is_single => format!(
-            "The busiest node, {node}, still serves {after}: one token relieves only a node’s neighbours. Virtual nodes spread the relief."
+            "The busiest node, {node}, still serves {after} of the requests: one token relieves only a node’s neighbours. Virtual nodes spread the relief."
         ),
-        Gain::Nothing => format!("The busiest node, {node}, still serves {after}: it gave up no range."),
+        Gain::Nothing => {
+            format!("The busiest node, {node}, still serves {after} of the requests: it gave up no range.")
+        }
     }
 }

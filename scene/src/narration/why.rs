@@ -7,8 +7,11 @@ mod missed;
 #[cfg(test)]
 mod tests;
 
+use super::text;
 use crate::View;
+use crate::facts::load::origin_of_timeline;
 use crate::narration::narrate;
+use ringside_core::Time;
 use ringside_sim::{Act, Judgement, MessageRecord, Op};
 
 /// The most sentences in one explanation.
@@ -69,15 +72,24 @@ fn shortened(mut causes: Vec<String>, most: usize) -> Vec<String> {
 
 /// What happened at a position, with its time, as a sentence.
 fn at(view: &View<'_>, position: u64) -> String {
-    let time = view.trace().time_of(position).to_string();
-    format!("At {time}: {}", narrate::line(view, position))
+    format!("{}: {}", text::capital(&when(view, position)), narrate::line(view, position))
 }
 
 /// Like `at`, but in parentheses, for use inside a sentence.
 fn aside(view: &View<'_>, position: u64) -> String {
-    let time = view.trace().time_of(position).to_string();
     let line = narrate::line(view, position);
-    format!(" (at {time}: {})", line.trim_end_matches('.'))
+    format!(" ({}: {})", when(view, position), line.trim_end_matches('.'))
+}
+
+/// The time of a position. A close-up has the times of the timeline from which it was opened.
+fn when(view: &View<'_>, position: u64) -> String {
+    let time = view.trace().time_of(position);
+    let origin = view.close_up().map_or(Time::ZERO, |_| origin_of_timeline(view.recording, view.position));
+    if time < origin {
+        "before the traffic".to_owned()
+    } else {
+        format!("at {}", Time::ZERO + time.since(origin))
+    }
 }
 
 /// The position right after the latest action before `position` for which `is` holds.

@@ -225,6 +225,9 @@ impl Story {
                 )
             }
             (_, Some(Act::StopWorkloads)) => plain("stop"),
+            (_, Some(Act::Workload(load))) if load.role.continues() => {
+                plain(&format!("{} a second", load.rate))
+            }
             (_, Some(_)) => plain(&labels(recording, self.beats[beats.clone()].iter().map(Beat::position))),
             (Subject::Workload, _) => plain("workload"),
             (Subject::Handoff(_), _) => plain("handoff"),

@@ -60,7 +60,7 @@ impl Scene<'_> {
             Some((request, Phase::Asks)) if request == last.request => {
                 of_subject(view.recording, last, missed).and(&usual.whole())
             }
-            Some((_, Phase::Asks)) => of_missed_write(first, last).and(&usual.whole()),
+            Some((_, Phase::Asks)) => of_missed_write(view.recording, first, last).and(&usual.whole()),
             None | Some((_, Phase::Answer)) if is_answered => self.with_hidden_causes(last, usual),
             None | Some(_) => usual,
         }

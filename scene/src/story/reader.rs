@@ -15,7 +15,7 @@ use crate::facts::news::only_gossip;
 use crate::facts::{actions, is_manual, request_of};
 use ringside_core::{Kind, NodeId, Note, RequestId, Span, Time, Wake};
 use ringside_sim::trace::HintFact;
-use ringside_sim::{Act, Event, MessageId, Op, OpOutcome, Recording, Setup, Trace, What};
+use ringside_sim::{Act, Event, MessageId, Op, OpOutcome, Recording, Setup, Trace, What, WorkloadRole};
 use std::collections::BTreeSet;
 
 /// After this long without a beat, background activity may become the subject: a workload, a silent node or a range transfer.
@@ -227,7 +227,9 @@ impl Reader {
                 }
                 return Some(request.map_or(Subject::Cluster, Subject::Request));
             }
-            Act::Workload(_) => return Some(Subject::Workload),
+            Act::Workload(load) => {
+                return (load.role != WorkloadRole::Extension).then_some(Subject::Workload);
+            }
             Act::Repair(_) => return self.exchange(trace, event, 0).or(Some(Subject::Cluster)),
             Act::Release(_) => {
                 let released = trace.messages().iter().rev().filter(|message| {

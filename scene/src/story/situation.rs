@@ -2,21 +2,25 @@
 //! they get by.
 
 use super::{Memo, Scene};
+use crate::View;
 use crate::facts::demand::Demand;
+use crate::facts::load::Schedule;
 use crate::facts::missed::{Mender, StaleCopy, menders};
+use crate::facts::overload::{Overload, Source, is_settling};
 use crate::facts::relief::{Relief, Windows};
-use crate::facts::situation::{Cause, Situation, Trouble};
+use crate::facts::scaling::{Scaling, Stage};
+use crate::facts::situation::{Cause, Situation, Trouble, latest_action};
 use crate::facts::wait;
 use crate::narration::narrate::Sentence;
-use crate::narration::overload::HAS_PASSED;
 use crate::narration::situation::{
     DISCARDED, FAILED_SINCE, of_cause, of_fault, of_health, of_lasting_harm, of_menders, of_relief,
     of_stale_gets, of_trouble,
 };
-use crate::narration::{shortfalls, text};
+use crate::narration::{overload, scaling, shortfalls, text};
 use ringside_core::{NodeId, Note, Quorum, Span, Want};
 use ringside_sim::Act;
 use ringside_sim::faults::{Fault, FaultPeriod};
+use ringside_sim::traffic::Traffic;
 
 /// For how long the first sentence about a recovery or a repair stays, however soon that is over.
 const READING: Span = Span::from_secs(2);
@@ -37,6 +41,8 @@ pub enum Outlook {
     Healthy,
     /// Requests fail that a sloppy quorum would take to fallbacks.
     NeedsFallbacks,
+    /// Nodes are overloaded although none has a fault, and another node would take some of their load.
+    NeedsNodes,
     /// Anything else.
     Unsettled,
 }
@@ -65,21 +71,27 @@ impl Scene<'_> {
             return None;
         }
         let Situation { action, trouble, cause, course } = Situation::of(view);
-        let news =
-            self.membership_change().or_else(|| action.and_then(|(position, act)| self.news(position, act)));
+        let totals = self.totals(view);
+        let change = self.membership_change();
+        let is_changing = change.is_some();
+        let remedy = trouble
+            .is_none()
+            .then(|| remedy(view, &totals.traffic, cause.as_ref(), change.as_ref()))
+            .flatten();
+        let news = change.or_else(|| action.and_then(|(position, act)| self.news(position, act)));
         let is_settled =
             trouble.is_none() && cause.is_none() && news.as_ref().is_none_or(|news| news.is_over);
         let sentence = match (&cause, news, &trouble) {
+            _ if let Some(remedy) = &remedy => remedy.sentence.clone(),
             (Some(Cause::Stale(_, why)), Some(news), None) => news.sentence.and(of_stale_gets(view, *why)),
             (Some(Cause::Failures), Some(news), None) => news.sentence.and(FAILED_SINCE),
-            (Some(Cause::PastOverload), Some(news), None) => news.sentence.and(HAS_PASSED),
+            (Some(Cause::PastOverload), Some(news), None) => news.sentence.and(overload::HAS_PASSED),
             (Some(cause), ..) => of_cause(view, trouble.as_ref(), cause),
             (None, Some(news), Some(trouble)) => news.sentence.and(&of_trouble(view, trouble)),
             (None, Some(news), None) => news.sentence,
             (None, None, Some(trouble)) => of_fault(view, trouble, course),
             (None, None, None) => of_health(view, self.does_every_node_serve_all()),
         };
-        let totals = self.totals(view);
         if let Some(harm) = totals.harms().into_iter().find_map(of_lasting_harm) {
             return Some(Report {
                 sentence: Sentence::new(harm, sentence.whole()),
@@ -95,6 +107,10 @@ impl Scene<'_> {
                 if view.snapshot.config.quorum == Quorum::Strict && running >= need =>
             {
                 Outlook::NeedsFallbacks
+            }
+            _ if let Some(remedy) = remedy => remedy.outlook,
+            (Some(Cause::Overload(overload)), None) if !is_changing && can_be_spread(&overload) => {
+                Outlook::NeedsNodes
             }
             _ if is_settled => Outlook::Healthy,
             _ => Outlook::Unsettled,
@@ -113,8 +129,12 @@ impl Scene<'_> {
     /// The oldest change of the members or of N that is in progress.
     fn membership_change(&self) -> Option<News> {
         let view = &self.view;
-        let mut open = view.recording.faults().all().iter().filter(|period| period.covers(view.position));
-        let (lead, rest) = open.find_map(|period| {
+        let open = || view.recording.faults().all().iter().filter(|period| period.covers(view.position));
+        let joiner = |period: &FaultPeriod| {
+            if let Fault::Change(node, Want::Join) = period.fault { Some(node) } else { None }
+        };
+        let joiners: Vec<NodeId> = open().filter_map(joiner).collect();
+        let (lead, rest) = open().find_map(|period| {
             let moves = |node, verb| {
                 (format!("{} {verb}.", view.name(node)), "Requests go on while its keys move.".to_owned())
             };
@@ -130,6 +150,10 @@ impl Scene<'_> {
             }
             let Fault::Change(node, want) = period.fault else { return None };
             Some(match want {
+                Want::Join if joiners.len() > 1 => (
+                    format!("{} are joining, one at a time.", text::few(view, &joiners)),
+                    "Requests go on while their keys move.".to_owned(),
+                ),
                 Want::Join | Want::Replace { .. } => moves(node, "is joining"),
                 Want::Leave => moves(node, "is leaving"),
                 Want::Remove => moves(node, "is being removed"),
@@ -229,6 +253,50 @@ impl Scene<'_> {
         };
         News { sentence: Sentence::new(format!("{name} has run a repair."), rest), is_over: true }
     }
+}
+
+/// What more nodes or a lower rate have done about an overload. `change` is the membership change in progress. `None` without such a
+/// remedy, and if the requests meet another harm.
+fn remedy(
+    view: &View<'_>,
+    traffic: &Traffic,
+    cause: Option<&Cause<'_>>,
+    change: Option<&News>,
+) -> Option<Report> {
+    let stale = match cause {
+        Some(Cause::Overload(overload)) if can_be_spread(overload) => "",
+        Some(Cause::Stale(_, why)) => of_stale_gets(view, *why),
+        None | Some(Cause::PastOverload) => "",
+        Some(_) => return None,
+    };
+    let rate = Schedule::shown(view)?.rate_at(view.begun().last()?.start);
+    let (sentence, outlook) = match Scaling::of(view, traffic, rate) {
+        Some(Scaling { stage: Stage::Joining, .. }) => {
+            (Sentence::new(&change?.sentence.lead, scaling::NO_RELIEF_YET), Outlook::Unsettled)
+        }
+        Some(Scaling { stage: Stage::Measuring, joiners }) => {
+            (scaling::joined(view, &joiners), Outlook::Unsettled)
+        }
+        Some(Scaling { stage: Stage::Measured(effect), .. }) => {
+            let outlook = if effect.relief.needs_nodes() { Outlook::NeedsNodes } else { Outlook::Unsettled };
+            (scaling::of_effect(view, &effect, rate), outlook)
+        }
+        None if is_draining(view, cause) => (scaling::new_rate(rate), Outlook::Unsettled),
+        None => return None,
+    };
+    Some(Report { sentence: sentence.and(stale), outlook })
+}
+
+/// Whether the rate has just been lowered, so that the queues of the earlier one may be all that is left of an overload.
+fn is_draining(view: &View<'_>, cause: Option<&Cause<'_>>) -> bool {
+    let may_pass = matches!(cause, Some(Cause::PastOverload))
+        || matches!(cause, Some(Cause::Overload(it)) if !matches!(it.source, Source::SmallCluster(_)));
+    may_pass && matches!(latest_action(view), Some((_, Act::Workload(_)))) && is_settling(view)
+}
+
+/// Whether more nodes may help against an overload.
+const fn can_be_spread(overload: &Overload) -> bool {
+    !matches!(overload.source, Source::HotKey(_))
 }
 
 /// Whether an action brings back nodes that may have missed writes.

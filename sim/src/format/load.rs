@@ -1,7 +1,7 @@
 //! `workload`: many requests from one step.
 
 use super::action;
-use crate::model::workload::Workload;
+use crate::model::workload::{Workload, WorkloadRole};
 use crate::support::ratio::Ratio;
 use crate::support::spelling::read::{Item, Read};
 use crate::support::spelling::value::decimal;
@@ -27,6 +27,7 @@ pub(super) fn workload(item: &Item<'_>) -> Read<Workload> {
         zipf: table.get("zipf").map(|item| zipf(&item)).transpose()?,
         reads: table.get("reads").map_or(Ok(half), |item| item.ratio())?,
         lasts: lasts.short_span()?,
+        role: WorkloadRole::Plain,
     };
     let at = |name: &'static str| table.get(name);
     workload.check().map_err(|(name, why)| {

@@ -6,6 +6,7 @@ use crate::model::capacity::Capacity;
 use crate::model::scenario::ScenarioFile;
 use crate::model::setup::Setup;
 use crate::model::vocabulary::{ConfigChange, FIXED_SETTINGS, SETTINGS, Setting, names};
+use crate::model::workload::{Workload, WorkloadRole};
 use crate::support::spelling::read::{Read, Table, mistake};
 use crate::support::spelling::text::{listed, quoted};
 use ringside_core::Config;
@@ -179,7 +180,21 @@ impl Versus {
 
     /// An action as the other side performs it: a `set` is amended so that it cannot undo the settings that are being compared.
     pub(crate) fn overriding(&self, act: &Act) -> Act {
-        if let Act::Set(set) = act { Act::Set(set.then(&self.change)) } else { act.clone() }
+        if let Act::Set(set) = act {
+            Act::Set(set.then(&self.change))
+        } else if let Act::Workload(load @ Workload { role: WorkloadRole::Limited(_), .. }) = act
+            && self.change.capacity.is_some()
+        {
+            Act::Workload(Workload { role: WorkloadRole::Plain, ..*load })
+        } else {
+            act.clone()
+        }
+    }
+
+    /// The capacity of the other side; `None` if it has that of the original.
+    #[must_use]
+    pub const fn capacity(&self) -> Option<Capacity> {
+        self.change.capacity
     }
 
     /// The setup from which the other side must begin; `None` if it can branch off a running cluster.

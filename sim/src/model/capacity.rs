@@ -1,6 +1,8 @@
 //! The capacity of a node, and the queue that follows from it.
 
-use ringside_core::Span;
+use super::act::Act;
+use super::workload::WorkloadRole;
+use ringside_core::{Span, Time};
 use std::fmt;
 use std::num::NonZeroU32;
 
@@ -55,8 +57,11 @@ impl Capacity {
         (Self::UNITS_PER_TIMEOUT * Self::SECOND).div_ceil(timeout.as_micros().max(1))
     }
 
-    /// Checks that enough units fit into a timeout. The error is a clause that says what would be right.
-    pub(crate) fn check(self, timeout: Span) -> Result<(), String> {
+    /// Checks that enough units fit into a timeout.
+    ///
+    /// # Errors
+    /// A clause that says what would be right.
+    pub fn check(self, timeout: Span) -> Result<(), String> {
         let Some(units) = self.limit().map(u64::from) else { return Ok(()) };
         let least_capacity = Self::least_within(timeout);
         if units >= least_capacity {
@@ -73,6 +78,52 @@ impl Capacity {
              {least_timeout}{or_capacity}",
             Self::UNITS_PER_TIMEOUT
         ))
+    }
+}
+
+/// The capacity of a run's nodes, as its actions change it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct CapacityInForce {
+    /// The cluster's own setting.
+    pub own: Capacity,
+    /// The capacity of a [limited](WorkloadRole::Limited) workload, and the time just after its last request.
+    temporary: Option<(Capacity, Time)>,
+}
+
+impl CapacityInForce {
+    pub(crate) const fn new(own: Capacity) -> Self {
+        Self { own, temporary: None }
+    }
+
+    /// The capacity at a time that is not before the last action.
+    pub(crate) fn at(self, now: Time) -> Capacity {
+        self.temporary.filter(|(_, end)| now < *end).map_or(self.own, |(capacity, _)| capacity)
+    }
+
+    /// When the cluster's own capacity returns, unless an action comes first; `None` if no workload has replaced it.
+    pub(crate) fn returns_at(self) -> Option<Time> {
+        self.temporary.map(|(_, end)| end)
+    }
+
+    /// Takes an action at the time `now` into account.
+    pub(crate) fn apply(&mut self, now: Time, act: &Act) {
+        self.temporary.take_if(|(_, end)| *end <= now);
+        if let Act::Workload(load) = act {
+            let end = now + load.last_moment() + Span::from_micros(1);
+            self.temporary = match load.role {
+                WorkloadRole::Plain => self.temporary,
+                WorkloadRole::Limited(capacity) => Some((capacity, end)),
+                WorkloadRole::NewRate | WorkloadRole::Extension => {
+                    self.temporary.map(|(capacity, _)| (capacity, end))
+                }
+            };
+        } else if *act == Act::StopWorkloads {
+            self.temporary = None;
+        } else if let Act::Set(change) = act
+            && let Some(own) = change.capacity
+        {
+            *self = Self::new(own);
+        }
     }
 }
 

@@ -2,12 +2,14 @@
 //! takes no more space in a scenario than its description.
 
 use crate::model::act::Act;
+use crate::model::capacity::Capacity;
 use crate::model::setup::Setup;
 use crate::support::ratio::Ratio;
 use ringside_core::{Key, NodeId, Span};
+use std::hash::{Hash, Hasher};
 
 /// A description of the requests that clients make over a stretch of time.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Workload {
     /// How many clients take turns, 1 to `Workload::MAX_CLIENTS`. [`ClientRouting::Local`] may add some.
     pub clients: u32,
@@ -21,6 +23,42 @@ pub struct Workload {
     pub reads: Ratio,
     /// Its duration. It may produce at most `Workload::MAX_OPERATIONS` requests.
     pub lasts: Span,
+    /// What its start does to the run, besides sending requests.
+    pub role: WorkloadRole,
+}
+
+/// The part that a workload has in a visitor's traffic. A step of a file is always [`Plain`](Self::Plain):
+/// [`ScenarioFile::with_acts`](crate::ScenarioFile::with_acts) writes the other roles as further steps.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub enum WorkloadRole {
+    /// It only sends its requests.
+    #[default]
+    Plain,
+    /// The nodes have this capacity for as long as it sends, or one that continues it.
+    Limited(Capacity),
+    /// It continues the running workloads at another rate.
+    NewRate,
+    /// It continues the running workloads as they are, only for longer.
+    Extension,
+}
+
+impl WorkloadRole {
+    /// Whether the workload takes the place of those that are running, as part of the same traffic.
+    #[must_use]
+    pub const fn continues(self) -> bool {
+        matches!(self, Self::NewRate | Self::Extension)
+    }
+}
+
+impl Hash for Workload {
+    /// A plain role adds nothing to a digest.
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        let Self { clients, rate, keys, zipf, reads, lasts, role } = self;
+        (clients, rate, keys, zipf, reads, lasts).hash(state);
+        if *role != WorkloadRole::Plain {
+            role.hash(state);
+        }
+    }
 }
 
 /// Which nodes the clients of a workload ask. Within those, each request goes to a random member that has not crashed.
@@ -112,6 +150,12 @@ impl Workload {
         Span::from_micros(u64::try_from(micros).unwrap_or(u64::MAX))
     }
 
+    /// The time from the start of the workload to its last request.
+    #[must_use]
+    pub fn last_moment(&self) -> Span {
+        self.moment(self.operations().saturating_sub(1))
+    }
+
     /// Checks all bounds. `lasts` is limited only by the number of requests that it produces.
     ///
     /// # Errors
@@ -188,8 +232,15 @@ pub(crate) fn among<'a>(acts: impl Iterator<Item = &'a Act>) -> impl Iterator<It
 mod tests {
     use super::*;
 
-    const USUAL: Workload =
-        Workload { clients: 2, rate: 3, keys: 4, zipf: None, reads: Ratio::ZERO, lasts: Span::from_secs(2) };
+    const USUAL: Workload = Workload {
+        clients: 2,
+        rate: 3,
+        keys: 4,
+        zipf: None,
+        reads: Ratio::ZERO,
+        lasts: Span::from_secs(2),
+        role: WorkloadRole::Plain,
+    };
 
     #[test]
     fn requests_are_evenly_spaced_and_end_in_time() {

@@ -4,7 +4,7 @@ use super::Recording;
 use crate::model::act::Act;
 use crate::model::limits::{check_key, check_value};
 use crate::model::vocabulary::ConfigChange;
-use crate::model::workload;
+use crate::model::workload::{self, WorkloadRole};
 
 impl Recording {
     /// Checks whether an action is allowed at this position. The error is a sentence that says why not.
@@ -26,6 +26,9 @@ impl Recording {
             capacity.check(change.apply(&self.trace().config_at(self.setup(), position)).timeout)?;
         }
         if let Act::Workload(load) = act {
+            if let WorkloadRole::Limited(capacity) = load.role {
+                capacity.check(self.trace().config_at(self.setup(), position).timeout)?;
+            }
             return load.check().map_err(|(name, why)| format!("\"{name}\": {why}"));
         }
         let Act::Operation(operation) = act else { return Ok(()) };

@@ -75,7 +75,7 @@ impl Periods {
         while let Some(event) = trace.event(self.position + 1) {
             self.position += 1;
             if let Some(Act::Workload(load)) = event.act() {
-                self.unsent += load.operations();
+                self.unsent = load.operations() + if load.role.continues() { 0 } else { self.unsent };
                 if !self.is_open() {
                     self.found.push(LoadPeriod { begins: self.position, ends: None });
                 }

@@ -3,9 +3,12 @@
 use super::{Placed, Recording};
 use crate::history::trace::What;
 use crate::model::act::{Act, Carried};
+use crate::model::capacity::{Capacity, CapacityInForce};
 use crate::model::scenario::{ScenarioFile, Step, When};
-use ringside_core::Span;
+use crate::model::vocabulary::ConfigChange;
+use crate::model::workload::{Workload, WorkloadRole};
 use ringside_core::order::inserted;
+use ringside_core::{Span, Time};
 use std::collections::BTreeSet;
 
 impl ScenarioFile {
@@ -33,16 +36,27 @@ impl Recording {
         let mut late = 0;
         let mut acts = self.acts.clone();
         self.rename_operations(&mut acts);
-        let step = |Placed { after, at, act }: Placed| {
+        let mut steps = Vec::new();
+        let mut capacity = CapacityInForce::new(self.setup().capacity);
+        for Placed { after, at, act } in acts {
             let before = (1..=after).rev().map_while(|position| self.trace.event(position));
             let moment = before.take_while(|event| event.at == at);
             let follows = moment.into_iter().any(|event| !matches!(event.what, What::Act { .. }));
+            let earlier = self.trace.capacity_in_force(self.setup(), after);
+            capacity = self.trace.capacity_in_force(self.setup(), after + 1);
+            let lifted = earlier.returns_at().filter(|end| *end <= at);
+            steps.extend(lifted.map(|end| step(end, late, set_capacity(earlier.own))));
             if follows {
                 late += 1;
             }
-            Step { when: When::At(at + Span::from_micros(late)), act, say: None }
-        };
-        acts.into_iter().map(step).collect()
+            // The capacity returns before the stop, so that the count of the requests stays the last thing in the story.
+            if act == Act::StopWorkloads && earlier.at(at) != capacity.at(at) {
+                steps.push(step(at, late, set_capacity(capacity.own)));
+            }
+            steps.extend(spelt_out(act).into_iter().map(|act| step(at, late, act)));
+        }
+        steps.extend(capacity.returns_at().map(|end| step(end, late, set_capacity(capacity.own))));
+        steps
     }
 
     /// Renames manual operations whose names the tasks of the lesson use, since a file uses a name once.
@@ -59,6 +73,26 @@ impl Recording {
             acts[at..].iter_mut().for_each(|placed| rename(&mut placed.act, &old, &new));
         }
     }
+}
+
+/// A step that is `late` by this many microseconds.
+fn step(at: Time, late: u64, act: Act) -> Step {
+    Step { when: When::At(at + Span::from_micros(late)), act, say: None }
+}
+
+fn set_capacity(capacity: Capacity) -> Act {
+    Act::Set(ConfigChange { capacity: Some(capacity), ..ConfigChange::default() })
+}
+
+/// An action as those that a file can have. A workload's role becomes an action before it.
+fn spelt_out(act: Act) -> Vec<Act> {
+    let Act::Workload(load) = act else { return vec![act] };
+    let before = match load.role {
+        WorkloadRole::Plain => None,
+        WorkloadRole::Limited(capacity) => Some(set_capacity(capacity)),
+        WorkloadRole::NewRate | WorkloadRole::Extension => Some(Act::StopWorkloads),
+    };
+    before.into_iter().chain([Act::Workload(Workload { role: WorkloadRole::Plain, ..load })]).collect()
 }
 
 /// Renames the operation `old` to `new` in an action that either is that operation or carries its context.

@@ -8,6 +8,7 @@ use crate::model::limits::{check_key, check_value};
 use crate::model::scenario::{Expected, Scenario, Step, When};
 use crate::model::setup::Setup;
 use crate::model::vocabulary::ConfigChange;
+use crate::model::workload::WorkloadRole;
 use crate::model::{limits, workload};
 use crate::recording::Placed;
 use crate::support::clock::MAX_DRIFT;
@@ -32,7 +33,7 @@ pub(super) fn check(scenario: &Scenario) -> Result<(), Damaged> {
     within(scenario.expectations.len() <= MAX_EXPECTATIONS, "more than 10,000 expectations")?;
     let mut ops = BTreeSet::new();
     for step in &scenario.steps {
-        check_act(&step.act, &scenario.setup)?;
+        check_step(&step.act, &scenario.setup)?;
         if let Act::Operation(operation) = &step.act {
             let new = ops.insert(operation.id.as_str());
             within(new, "two operations have the same name")?;
@@ -40,7 +41,7 @@ pub(super) fn check(scenario: &Scenario) -> Result<(), Damaged> {
     }
     if let Some(lesson) = &scenario.lesson {
         for deed in lesson.deeds() {
-            check_act(&deed.act, &scenario.setup)?;
+            check_step(&deed.act, &scenario.setup)?;
             if let Act::Operation(operation) = &deed.act {
                 let new = ops.insert(operation.id.as_str());
                 within(new, "two operations have the same name")?;
@@ -237,6 +238,13 @@ fn check_ratio(ratio: Ratio) -> Result<(), Damaged> {
     within(ratio.denominator > 0 && ratio.numerator <= ratio.denominator, "a ratio is not from 0 to 1")
 }
 
+/// Checks an action that a file has.
+fn check_step(act: &Act, setup: &Setup) -> Result<(), Damaged> {
+    let has_role = matches!(act, Act::Workload(load) if load.role != WorkloadRole::Plain);
+    within(!has_role, "only a manual workload can have a role")?;
+    check_act(act, setup)
+}
+
 fn check_act(act: &Act, setup: &Setup) -> Result<(), Damaged> {
     act.nodes().into_iter().try_for_each(|node| check_node(node, setup))?;
     match act {
@@ -257,6 +265,9 @@ fn check_act(act: &Act, setup: &Setup) -> Result<(), Damaged> {
         }
         Act::Workload(load) => {
             within(load.lasts <= MAX_SPAN, "a workload lasts longer than 24h")?;
+            if let WorkloadRole::Limited(capacity) = load.role {
+                check_settings(&ConfigChange { capacity: Some(capacity), ..ConfigChange::default() })?;
+            }
             load.check().map_err(|(name, why)| Damaged(format!("\"{name}\" of a workload: {why}")))
         }
         Act::Slow { factor, .. } => {

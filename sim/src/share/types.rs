@@ -4,12 +4,13 @@ use super::Damaged;
 use super::code::{Code, Reader, fields, variants};
 use crate::check::{Breach, Judged, Judgement};
 use crate::model::act::{Act, Carried, Deed, LinkChange, Matcher, NetworkChange, Operation, OperationKind};
+use crate::model::capacity::Capacity;
 use crate::model::claim::{Claim, Verdict};
 use crate::model::lesson::{Deed as LessonDeed, Lesson, Question, Stop, Task, Way};
 use crate::model::references::{Hinted, MessageId, OpOutcome};
 use crate::model::scenario::{Expectation, Expected, Scenario, Step, When};
 use crate::model::setup::{Centre, Network, Setup};
-use crate::model::workload::Workload;
+use crate::model::workload::{Workload, WorkloadRole};
 use crate::recording::Placed;
 use crate::support::delay::{Delay, Delays, Preset};
 use crate::support::ratio::Ratio;
@@ -215,6 +216,46 @@ impl Code for Operation {
     }
 }
 
+impl Code for Capacity {
+    fn write(&self, out: &mut Vec<u8>) {
+        self.limit().unwrap_or(0).write(out);
+    }
+    fn read(from: &mut Reader<'_>) -> Result<Self, Damaged> {
+        u32::read(from).map(Self::of)
+    }
+}
+
+/// The marker for a workload that has a role: a 0 in two bytes, which is not the encoding of any number of clients.
+const HAS_ROLE: [u8; 2] = [0x80, 0];
+
+/// A workload that has a role begins with a marker. So all others keep the bytes of version 1.
+impl Code for Workload {
+    fn write(&self, out: &mut Vec<u8>) {
+        let Self { clients, rate, keys, zipf, reads, lasts, role } = self;
+        if *role != WorkloadRole::Plain {
+            out.extend(HAS_ROLE);
+            role.write(out);
+        }
+        clients.write(out);
+        rate.write(out);
+        keys.write(out);
+        zipf.write(out);
+        reads.write(out);
+        lasts.write(out);
+    }
+    fn read(from: &mut Reader<'_>) -> Result<Self, Damaged> {
+        Ok(Self {
+            role: if from.skip(&HAS_ROLE) { Code::read(from)? } else { WorkloadRole::Plain },
+            clients: Code::read(from)?,
+            rate: Code::read(from)?,
+            keys: Code::read(from)?,
+            zipf: Code::read(from)?,
+            reads: Code::read(from)?,
+            lasts: Code::read(from)?,
+        })
+    }
+}
+
 fields! {
     Lesson { number, stops; takeaways, tune }
     Stop { when, name, say, question, task; view, versus }
@@ -224,7 +265,6 @@ fields! {
     Centre { name, nodes, copies }
     Network { delay, loss, duplicate }
     Delays { write, ack, read, reply, other }
-    Workload { clients, rate, keys, zipf, reads, lasts }
     Ratio { numerator, denominator }
     Step { when, act, say }
     NetworkChange { delay, loss, duplicate }
@@ -248,6 +288,7 @@ variants! {
         0 => Fixed(span), 1 => Uniform { low, high }, 2 => Exponential { mean },
         3 => Pareto { min, alpha_thousandths }, 4 => Preset(preset),
     }
+    WorkloadRole { 0 => Plain, 1 => Limited(capacity), 2 => NewRate, 3 => Extension }
     Timing { 0 => At(time), 1 => After(op, plus) }
     Act {
         0 => Operation(operation), 1 => Crash(node), 2 => Restart(node), 3 => Partition(groups), 4 => Link(change),

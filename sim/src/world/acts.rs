@@ -29,6 +29,7 @@ impl World {
             self.targets = None;
         }
         let origin = if step.is_some() { Origin::Scripted } else { Origin::Manual };
+        self.capacity.apply(self.now, &act);
         match act {
             Act::Operation(operation) => self.invoke(&Arc::new(operation), origin, &mut draft),
             Act::Crash(node) => self.crash(node, &mut draft),
@@ -103,7 +104,6 @@ impl World {
     /// Settings change for all nodes at once.
     fn set(&mut self, change: &ConfigChange, draft: &mut Draft<'_>) {
         self.config = change.apply(&self.config);
-        self.capacity = change.capacity.unwrap_or(self.capacity);
         let config = self.config.clone();
         for node in self.scenario.setup.nodes() {
             self.handle(node, Input::Configured(config.clone()), draft);

@@ -98,11 +98,19 @@ fn index(number: u64) -> usize {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::model::workload::WorkloadRole;
     use crate::support::ratio::Ratio;
     use ringside_core::{NodeId, Span};
 
-    const USUAL: Workload =
-        Workload { clients: 2, rate: 3, keys: 4, zipf: None, reads: Ratio::ZERO, lasts: Span::from_secs(2) };
+    const USUAL: Workload = Workload {
+        clients: 2,
+        rate: 3,
+        keys: 4,
+        zipf: None,
+        reads: Ratio::ZERO,
+        lasts: Span::from_secs(2),
+        role: WorkloadRole::Plain,
+    };
 
     #[test]
     fn clients_take_turns_and_values_are_their_own() {

@@ -68,6 +68,9 @@ impl World {
 
     /// Starts a workload. Those of the scenario are numbered in file order, followed by the manual ones.
     pub(super) fn begin(&mut self, what: Workload, step: Option<u32>) {
+        if what.role.continues() {
+            self.stop_workloads();
+        }
         let steps = &self.scenario.steps;
         let steps = &steps[..step.map_or(steps.len(), |step| step as usize)];
         let before = workload::among(steps.iter().map(|step| &step.act)).count();

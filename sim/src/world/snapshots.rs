@@ -54,7 +54,7 @@ impl World {
             at: self.now,
             position: self.position,
             config: self.config.clone(),
-            capacity: self.capacity,
+            capacity: self.capacity(),
             nodes: last.iter().map(|(_, node)| Arc::clone(node)).collect(),
             over: self.quiet(),
             plan: Arc::clone(plan),

@@ -55,9 +55,13 @@ impl WorkQueue {
 }
 
 impl World {
+    pub(super) fn capacity(&self) -> Capacity {
+        self.capacity.at(self.now)
+    }
+
     /// Whether handling a message takes a unit of its receiver's capacity.
     pub(super) fn is_work(&self, message: &Message) -> bool {
-        self.capacity != Capacity::Unlimited
+        self.capacity() != Capacity::Unlimited
             && match message {
                 Message::Write { .. }
                 | Message::Forward { .. }
@@ -84,7 +88,7 @@ impl World {
 
     /// Whether a client's request for a key takes a unit of a node's capacity. It does at a replica, which reads or writes its copy.
     pub(super) fn is_work_at(&self, id: NodeId, key: &Key) -> bool {
-        self.capacity != Capacity::Unlimited
+        self.capacity() != Capacity::Unlimited
             && self.direct.is_none()
             && self.node(id).is_some_and(|node| node.membership().plan().owns(id, key))
     }
@@ -97,7 +101,7 @@ impl World {
 
     /// Makes a free node busy with a unit that has not waited.
     pub(super) fn begin_work(&mut self, id: NodeId, log: Option<&mut Trace>) {
-        let nanos = self.capacity.nanos_per_unit();
+        let nanos = self.capacity().nanos_per_unit();
         self.queue_of(id).free_at = nanos_of(self.now).saturating_add(nanos.into());
         self.record_work(id, WorkFact::Done { waited: Span::ZERO, nanos }, log);
     }
@@ -105,7 +109,7 @@ impl World {
     /// Puts a unit into the queue of a busy node, or sheds it, in an event of its own.
     pub(super) fn queue_or_shed(&mut self, id: NodeId, unit: Waiting, log: Option<&mut Trace>) {
         let now = self.now;
-        if self.hosts[id.index()].work.len() >= self.capacity.queue_length(self.config.timeout) {
+        if self.hosts[id.index()].work.len() >= self.capacity().queue_length(self.config.timeout) {
             return self.shed(id, &unit, log);
         }
         let what = match &unit {
@@ -129,8 +133,8 @@ impl World {
         let queue = self.queue_of(id);
         let (unit, since) = queue.units.pop_front().expect("only a queue with work has a turn");
         queue.queued_since.take_if(|_| queue.units.is_empty());
-        if self.capacity != Capacity::Unlimited && !self.has_unit_expired(&unit) {
-            let nanos = self.capacity.nanos_per_unit();
+        if self.capacity() != Capacity::Unlimited && !self.has_unit_expired(&unit) {
+            let nanos = self.capacity().nanos_per_unit();
             let queue = self.queue_of(id);
             // After a pause, the node has been free for a while, and cannot make up for that time.
             let begins = if queue.next_turn() < now { nanos_of(now) } else { queue.free_at };

@@ -2,7 +2,7 @@
 
 use ringside_core::Span;
 use ringside_player::Session;
-use ringside_sim::{Ratio, Workload};
+use ringside_sim::{Ratio, Workload, WorkloadRole};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct TypedWorkload {
@@ -19,7 +19,7 @@ pub(crate) struct TypedWorkload {
 
 impl Default for TypedWorkload {
     fn default() -> Self {
-        let Workload { clients, rate, keys, zipf, reads, lasts } = Session::TRAFFIC;
+        let Workload { clients, rate, keys, zipf, reads, lasts, .. } = Session::TRAFFIC;
         Self {
             rate: rate.to_string(),
             clients: clients.to_string(),
@@ -47,6 +47,7 @@ impl TypedWorkload {
             zipf: self.zipf.parse().ok(),
             reads: Ratio::new(number("reads", &self.reads)?, 100),
             lasts: Span::from_secs(u64::from(number("for", &self.lasts)?)),
+            role: WorkloadRole::Plain,
         };
         load.check().map(|()| load)
     }

@@ -2,7 +2,7 @@
 
 use super::recipes::{down, recover, running};
 use super::rehearsal::Rehearsal;
-use crate::actions::{response, turn};
+use crate::actions::{response, traffic, turn};
 use crate::activity::Activity;
 use crate::deck::Deck;
 use crate::playback::Motion;
@@ -12,6 +12,18 @@ use ringside_core::{NodeId, Want};
 use ringside_scene::{Experiment, text};
 use ringside_sim::faults::Fault;
 use ringside_sim::{Act, NodeSnapshot, NodeState, Recording, Snapshot};
+
+/// Lets a node of this name join, or replace a dead one. It is not rehearsed, since the workbench is also for changes that stall.
+pub(in crate::actions) fn join(
+    deck: &mut Deck,
+    activity: &mut Activity,
+    name: &str,
+    dead: Option<NodeId>,
+) -> Result<(), Refusal> {
+    response::adopt_right_side(deck, activity)?;
+    turn::wait_for(deck, activity, &turn::Turn::Next);
+    deck.add_node(name, dead).map_err(Refusal::new)
+}
 
 pub(in crate::actions) fn remove(
     deck: &mut Deck,
@@ -69,9 +81,12 @@ pub(super) fn change_under_traffic(
     let change =
         rehearsed.acts().iter().find(|placed| placed.after > position).map(|placed| placed.act.clone());
     let change = change.expect("a recipe that succeeds has acted");
-    turn::act_and_play(deck, activity, motion, |deck, _| {
+    turn::act_and_play(deck, activity, motion, |deck, activity| {
         let label = label(recording, &change);
-        deck.take(recording.branch(position, at, change).map_err(Refusal::new)?, &label, 1);
+        let extension = traffic::extension(deck, activity).filter(|_| matches!(change, Act::Join(_)));
+        let acts: Vec<Act> = extension.into_iter().chain([change]).collect();
+        let count = acts.len() as u64;
+        deck.take(recording.branch_all(position, at, acts).map_err(Refusal::new)?, &label, count);
         Ok(())
     })
 }
@@ -108,6 +123,16 @@ pub(super) fn add(rehearsal: &mut Rehearsal, node: NodeId) -> Result<(), String>
         return Err(format!("{stuck} {remedy} first."));
     }
     await_handover(rehearsal)
+}
+
+/// As [`add`], but a join that no fault can stall is not simulated. It may have to wait for any number of earlier joins.
+pub(super) fn add_under_traffic(rehearsal: &mut Rehearsal, node: NodeId) -> Result<(), String> {
+    let now = rehearsal.snapshot();
+    let mut in_force =
+        rehearsal.recording().faults().all().iter().filter(|period| period.covers(now.position));
+    let may_stall = now.config.gossip.is_none()
+        || in_force.any(|period| !matches!(period.fault, Fault::Change(_, Want::Join)));
+    if may_stall { add(rehearsal, node) } else { rehearsal.act(Act::Join(node)) }
 }
 
 pub(super) fn take_out(rehearsal: &mut Rehearsal, node: NodeId) -> Result<(), String> {

@@ -52,7 +52,7 @@ pub(super) fn run(
     if experiment == Experiment::AddNode && activity.has_traffic(deck) {
         let (recording, joiner) = with_joiner(&deck.run, &key).map_err(Refusal::new)?;
         return members::change_under_traffic(deck, activity, &recording, motion, |it| {
-            members::add(it, joiner)
+            members::add_under_traffic(it, joiner)
         });
     }
     // These pictures are not of the visitor's run, so no experiment could be watched in them.

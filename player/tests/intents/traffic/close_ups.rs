@@ -11,7 +11,7 @@ use ringside_player::{
     Action, Bookmark, Excerpt, Intent, Past, Quorum, Remark, Request, Seek, Session, Setting,
 };
 use ringside_scene::sift::{Filter, Sifted};
-use ringside_scene::{Mark, Selection, Shape, Size, StageView, narrate, why};
+use ringside_scene::{CloseUp, Mark, Selection, Shape, Size, StageView, narrate, why};
 use ringside_sim::{Act, Judged, Op, OpOutcome, Workload};
 
 /// Follows the caption's link.
@@ -43,7 +43,10 @@ pub(super) fn op(session: &Session, request: RequestId) -> Op {
 
 /// Three seconds into an outage of C and D under a strict quorum.
 pub(super) fn outage(seed: u64) -> Session {
-    let mut session = running(seed);
+    with_outage(running(seed))
+}
+
+fn with_outage(mut session: Session) -> Session {
     send(&mut session, choose(ringside_core::Quorum::Strict));
     [C, D].into_iter().for_each(|node| send(&mut session, Action::Act(Act::Crash(node))));
     play(&mut session, 3_000);
@@ -63,8 +66,14 @@ fn seen(session: &Session) -> (Bookmark, String, bool, bool, Past) {
 
 #[test]
 fn an_outage_leads_to_a_failed_request_whose_reasons_name_both_crashes() {
-    for seed in 1..=5 {
-        let mut session = outage(seed);
+    // Siblings pile up only if a key has many requests.
+    let with_few_keys = |seed| {
+        let mut session = fresh(seed);
+        send(&mut session, Action::RunTraffic(Workload { keys: 10, zipf: None, ..Session::TRAFFIC }));
+        play(&mut session, 3_000);
+        (with_outage(session), "are puts that timed out")
+    };
+    for (mut session, siblings) in (1..=5).flat_map(|seed| [(outage(seed), ""), with_few_keys(seed)]) {
         let request = step_through(&mut session);
         assert_ne!(op(&session, request).end.map(|end| end.outcome), Some(OpOutcome::Ok));
         assert!(!session.playing());
@@ -72,10 +81,7 @@ fn an_outage_leads_to_a_failed_request_whose_reasons_name_both_crashes() {
         assert!(captions[0].starts_with("This ") && captions[0].contains(" Client "), "{captions:#?}");
         let answer =
             captions.iter().find(|it| it.starts_with("The get failed") || it.starts_with("The put timed"));
-        assert!(
-            answer.is_some_and(|it| it.contains("are puts that timed out") && it.contains(" down")),
-            "{captions:#?}"
-        );
+        assert!(answer.is_some_and(|it| it.contains(siblings) && it.contains(" down")), "{captions:#?}");
         let answered = op(&session, request).end.map_or(0, |end| end.position);
         send(&mut session, Seek::Position(answered));
         let reasons = reasons(&session);
@@ -141,7 +147,9 @@ fn a_stale_get_after_a_restart_comes_after_the_put_that_it_missed_and_the_restar
                 && get.end_by(session.position()).is_some()
                 && run.is_stale(get)
                 && get.via == C
-                && run.missed_write(get).is_some_and(|put| put.end_by(restart).is_some())
+                && CloseUp::of(run, get.request)
+                    .and_then(|close_up| run.trace().op(close_up.first()))
+                    .is_some_and(|put| put.end_by(restart).is_some())
         };
         let Some(get) = run.trace().requests().iter().find(has_missed_outage).map(|op| op.request) else {
             continue;

@@ -5,7 +5,7 @@ use super::{add_node, caption, choose, fresh, play, send};
 use crate::for_any;
 use proptest::collection::vec;
 use proptest::prelude::*;
-use ringside_core::{NodeId, Note, Span};
+use ringside_core::{NodeId, Note, Span, Time};
 use ringside_player::{Action, Quorum, Session, Setting};
 use ringside_sim::share::link::FileLink;
 use ringside_sim::{Act, NodeState, Op, OpOutcome, Recording};
@@ -23,7 +23,8 @@ fn any_action() -> impl Strategy<Value = Action> {
         2 => of_node(Action::SlowDown),
         1 => of_node(|node| Action::Act(Act::Repair(node))),
         1 => of_node(Action::Remove),
-        1 => Just(add_node()),
+        3 => Just(add_node()),
+        4 => Session::TRAFFIC_RATES.prop_map(Action::Rate),
         2 => (1..3_u32).prop_map(|count| Action::Act(Act::Partition(vec![(0..count).map(NodeId).collect()]))),
         1 => Just(Action::Act(Act::Heal)),
         4 => slider.prop_map(|(which, to)| Action::Set(Setting::Quorum(which, to))),
@@ -95,6 +96,22 @@ impl Evidence<'_> {
         })
     }
 
+    /// The requests a second, by the time between the last two.
+    fn rate(&self) -> u64 {
+        let ops = self.session.recording().trace().requests().iter();
+        let starts: Vec<_> =
+            ops.filter(|op| op.start_at <= self.session.position()).map(|op| op.start).collect();
+        let gap = starts[starts.len() - 1].since(starts[starts.len() - 2]).as_micros();
+        (1_000_000 + gap / 2) / gap
+    }
+
+    /// Whether a node has been overloaded within the last five seconds.
+    fn has_overloaded_node(&self) -> bool {
+        let run = self.session.recording();
+        let from = run.position_at(Time::from_micros(self.session.time().as_micros() - 5_000_000));
+        run.trace().work_between(from, self.session.position()).iter().any(|work| work.is_overloaded)
+    }
+
     fn has_note(&self, is_wanted: impl Fn(&Note) -> bool) -> bool {
         let events = self
             .session
@@ -134,10 +151,15 @@ impl Evidence<'_> {
     fn unsupported(&self, caption: &str) -> Option<&'static str> {
         let now = self.session.snapshot();
         let is_recovery = caption.contains(" mended ");
-        let rules: [(&str, &dyn Fn() -> bool); 24] = [
+        let rules: [(&str, &dyn Fn() -> bool); 29] = [
             ("Requests succeed.", &|| self.failed().next().is_none() && !self.has_stale_get()),
             ("requests succeed", &|| !self.has_recent_failure()),
             ("still make a quorum", &|| self.failed().next().is_none() && !self.has_key_without_quorum()),
+            ("cannot keep up", &|| self.has_overloaded_node()),
+            ("too small", &|| self.has_overloaded_node()),
+            ("still too few", &|| self.failed().next().is_some() && self.has_overloaded_node()),
+            ("barely keep up", &|| self.has_overloaded_node()),
+            ("each to", &|| caption.contains(&format!(" {} requests a second", self.rate()))),
             ("cannot reach", &|| self.has_key_without_quorum()),
             (" fail.", &|| self.failed().next().is_some()),
             ("Too few nodes", &|| {

@@ -6,6 +6,7 @@ mod generated;
 mod moves;
 mod overload;
 mod rules;
+mod scaling;
 mod scope;
 
 use crate::built_in;
@@ -61,6 +62,12 @@ fn play(session: &mut Session, millis: u64) -> Vec<String> {
     }
     captions.dedup();
     captions
+}
+
+fn play_to_end(session: &mut Session) {
+    while session.playing() {
+        play(session, 1_000);
+    }
 }
 
 /// The count of the requests that have begun since a time.

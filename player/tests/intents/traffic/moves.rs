@@ -82,6 +82,8 @@ fn the_lowest_quorums_are_faster_and_give_a_stale_get() {
         let lowest = after(&mut session, [set(Quorum::R, 1), set(Quorum::W, 1)]);
         assert!(percentile(lowest.puts(), 500) < percentile(before.puts(), 500));
         assert!(percentile(lowest.gets(), 500) < percentile(before.gets(), 500));
+        // Only the hot keys have requests that race, which gives about two stale gets in ten seconds.
+        play(&mut session, 10_000);
         assert_says(&session, "Some gets are stale. With R = 1, W = 1 and N = 3");
     }
 }
@@ -127,7 +129,7 @@ fn with_five_replicas_every_node_serves_every_request() {
 fn a_join_relieves_the_busiest_node_only_if_that_is_a_neighbour() {
     let mut session = running(1);
     after(&mut session, [add_node()]);
-    assert_says(&session, "F has joined. The busiest node, C, went from 8");
+    assert_says(&session, "F has joined. The busiest node, C, went from 7");
 
     // The token goes behind this key, where the busiest node has no range.
     let mut session = running(1);

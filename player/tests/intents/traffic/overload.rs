@@ -26,7 +26,7 @@ fn the_caption_gives_the_arithmetic_of_a_small_cluster_and_stays() {
     for seed in 1..=3 {
         let mut session = loaded(seed, 220, None);
         let expected = "The cluster is too small, so some requests fail. 220 requests a second, each to 3 replicas, are 660 \
-                        reads and writes; 5 nodes can do 500.";
+                        reads and writes; 5 nodes can do 500. Add a node.";
         assert_eq!(play(&mut session, 3_000), [expected]);
         set_capacity(&mut session, 400);
         play(&mut session, 3_000);

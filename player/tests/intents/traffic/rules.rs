@@ -1,6 +1,6 @@
 //! The rules of the playground that change under traffic.
 
-use super::{C, D, add_node, all_requests, caption, choose, fresh, play, running, send};
+use super::{C, D, add_node, all_requests, caption, choose, fresh, play, play_to_end, running, send};
 use crate::ends::ROOM;
 use crate::moves::shown_key;
 use crate::sequences::chapters;
@@ -12,12 +12,6 @@ use ringside_player::{
 use ringside_scene::{Movable, Selection, Size, StageView};
 use ringside_sim::preset::Store;
 use ringside_sim::{Act, Judged, Workload, check};
-
-fn play_to_end(session: &mut Session) {
-    while session.playing() {
-        play(session, 1_000);
-    }
-}
 
 fn short(seconds: u64) -> Action {
     Action::RunTraffic(Workload { lasts: Span::from_secs(seconds), ..Session::TRAFFIC })
@@ -40,10 +34,11 @@ fn a_press_plays_thirty_seconds_in_real_time_and_another_has_a_count_of_its_own(
     assert!(caption(&session).starts_with("The workload has ended. 4,500 requests: 4,500 ok"));
 
     send(&mut session, Action::RunTraffic(Session::TRAFFIC));
-    play(&mut session, 2_000);
+    play(&mut session, 1_000);
     send(&mut session, Action::Act(Act::StopWorkloads));
     play(&mut session, 500);
-    assert!(!session.playing() && caption(&session).starts_with("The workload has ended. 30"));
+    let said = caption(&session);
+    assert!(!session.playing() && said.starts_with("The workload has ended. 151 requests"), "{said}");
 }
 
 #[test]
@@ -132,7 +127,7 @@ fn a_comparison_takes_the_latest_press_and_returns_to_its_moment() {
         "{lines}"
     );
     let scores = super::scoreboard(&session);
-    assert!(scores.contains("Failed requests: 5") && scores.contains(" against 0."), "{scores}");
+    assert!(scores.contains("Failed requests: 4") && scores.contains(" against 0."), "{scores}");
     send(&mut session, Action::EndComparison);
     assert_eq!((session.time(), session.runs_traffic()), (moment, true));
 }
@@ -356,7 +351,7 @@ fn a_second_comparison_counts_the_split_brain_of_its_own_traffic() {
     send(&mut session, Action::Compare(Some("quorum=strict".to_owned())));
     send(&mut session, Seek::End);
     let lines = session.pair(|pair| pair.describe(StageView::RING)).expect("it compares").join("\n");
-    assert_eq!(lines.matches("Both sides of a split wrote 10 keys").count(), 1, "{lines}");
+    assert_eq!(lines.matches("Both sides of a split wrote 20 keys").count(), 1, "{lines}");
 }
 
 #[test]

@@ -276,6 +276,9 @@ fn workload(view: &View<'_>, load: &Workload) -> Sentence {
     let homes =
         view.recording.setup().client_routing.homes(view.setup(), view.snapshot.plan.ring().members());
     let rate = super::count(load.rate, "request");
+    if load.role.continues() {
+        return crate::narration::scaling::new_rate(load.rate.into());
+    }
     let keys = super::count(load.keys, "key");
     let clients = match load.clients_in(&homes) {
         1 => "A client begins".to_owned(),

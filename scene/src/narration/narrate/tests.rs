@@ -73,7 +73,15 @@ fn slow_wrong_and_doubled() -> Run {
     let all = Matcher::default();
     let reads = ringside_sim::Ratio { numerator: 1, denominator: 2 };
     let lasts = Span::from_millis(50);
-    let load = ringside_sim::Workload { clients: 2, rate: 100, keys: 3, zipf: Some(990), reads, lasts };
+    let load = ringside_sim::Workload {
+        clients: 2,
+        rate: 100,
+        keys: 3,
+        zipf: Some(990),
+        reads,
+        lasts,
+        role: ringside_sim::WorkloadRole::Plain,
+    };
     let broken = vec![
         (1, Act::Pause(b)),
         (2, put("w1", a, "milk")),

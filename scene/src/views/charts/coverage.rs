@@ -2,6 +2,7 @@
 //! the settings in force.
 
 use crate::View;
+use crate::facts::load::on_timeline;
 use crate::facts::load::shown_since;
 use crate::narration::{label, text};
 use ringside_core::{Config, Time};
@@ -41,7 +42,7 @@ impl Coverage {
     /// N, R and W, and the time at which the part begins.
     pub(super) fn conditions(self, view: &View<'_>) -> String {
         let since =
-            self.since(view).map(|at| view.say("since {time}", &[&text::rounded(at.since(Time::ZERO))]));
+            self.since(view).map(|at| view.say("since {time}", &[&text::rounded(on_timeline(view, at))]));
         label::joined([text::setting(view)].into_iter().chain(since), ", ")
     }
 }

@@ -57,6 +57,8 @@ impl Work {
             return None;
         }
         match scene.beat.subject {
+            // Under traffic an exchange is over within a few frames, and drawing it would take a replay of the run.
+            Subject::Exchange(_) if scene.is_in_motion && scene.beat.is_live() => None,
             Subject::Exchange(root) => Some(Self::Repair(Box::new(Repair::of(
                 scene,
                 Exchange::of(view.trace(), root, view.position),

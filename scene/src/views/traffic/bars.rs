@@ -5,11 +5,13 @@ use crate::draw::canvas::Canvas;
 use crate::draw::geometry::{Rect, Segment};
 use crate::draw::mark::{Ink, Mark, Point};
 use crate::facts::grid::{Grid, round_time};
-use ringside_core::Time;
+use ringside_core::{Span, Time};
 use ringside_sim::traffic::{Counts, Traffic};
 
-/// The least height of the failed or the stale part of a bar, so that a single such request stays visible.
+/// The least height of the stale part of a bar, so that the hatching of a single such request stays visible.
 const LEAST_PART: f64 = 4.0;
+/// The same for the solid part of the failures. Any higher, and a few failures would look like many in a low bar.
+const LEAST_FAILED: f64 = 2.0;
 
 /// The time axis that all rows share, and where it lies in the picture.
 pub(super) struct Axes {
@@ -65,10 +67,10 @@ impl Axes {
     /// The heights of a bar's parts, from the bottom up. The tallest part gives up what the others get beyond their share.
     fn parts(&self, counts: Counts, height: f64) -> [(Fill, f64); 4] {
         let exact = |count: usize| height * count as f64 / self.grid.full.max(counts.all()).max(1) as f64;
-        let visible = |count: usize| if count == 0 { 0.0 } else { exact(count).max(LEAST_PART) };
+        let visible = |count: usize, least| if count == 0 { 0.0 } else { exact(count).max(least) };
         let mut parts = [
-            (Fill::Failed, visible(counts.failed)),
-            (Fill::Stale, visible(counts.stale)),
+            (Fill::Failed, visible(counts.failed, LEAST_FAILED)),
+            (Fill::Stale, visible(counts.stale, LEAST_PART)),
             (Fill::Ok, exact(counts.ok)),
             (Fill::Pending, exact(counts.pending)),
         ];
@@ -79,20 +81,20 @@ impl Axes {
         parts
     }
 
-    /// Writes round times of the run's clock along the axis.
-    pub(super) fn draw_times(&self, y: f64, canvas: &mut Canvas) {
+    /// Writes round times since `origin` along the axis.
+    pub(super) fn draw_times(&self, origin: Time, y: f64, canvas: &mut Canvas) {
         /// The least distance between two times, and between their labels, in pixels.
         const APART: [f64; 2] = [52.0, 8.0];
-        let start = self.grid.start.as_micros();
+        let start = self.grid.start.max(origin).since(origin).as_micros();
         let length = self.grid.length_of(self.grid.bars).as_micros();
         let every = round_time((length as f64 * APART[0] / (self.right - self.left).max(APART[0])) as u64);
         // A workload usually begins just after a round time, which then still labels the left end.
         let first = start.saturating_sub(length / 100).div_ceil(every);
         let mut taken = f64::NEG_INFINITY;
-        for at in (first..=(start + length) / every).map(|index| Time::from_micros(index * every)) {
-            let words = if at == Time::ZERO { "0".to_owned() } else { at.to_string() };
+        for at in (first..=(start + length) / every).map(|index| Span::from_micros(index * every)) {
+            let words = if at == Span::ZERO { "0".to_owned() } else { (Time::ZERO + at).to_string() };
             let half = SMALL.width(&words) / 2.0;
-            let x = self.x(at).max(self.left + half).min(self.right - half);
+            let x = self.x(origin + at).max(self.left + half).min(self.right - half);
             if x - half >= taken + APART[1] {
                 taken = canvas.text(Point::new(x, y), words, SMALL, Ink::Muted).right();
             }

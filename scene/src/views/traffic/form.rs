@@ -46,6 +46,9 @@ pub(super) struct Wanted {
     /// In the order of [`Row::ALL`].
     pub(super) rows: [WantedRow; 3],
     pub(super) has_table: bool,
+    /// Whether nodes with a capacity meet several rates. The successes in the title of the requests, and the latencies, then count for
+    /// more than any plot.
+    pub(super) is_about_rate: bool,
 }
 
 /// What fits into a room. Both sides of a comparison get the same.
@@ -106,11 +109,15 @@ impl Form {
         let most = if has_bars { Shape::Plot } else { Shape::Line };
 
         form.has_table = wanted.has_table && spare.take(TABLE);
+        let has_title_first = has_bars && wanted.is_about_rate && spare.take(TITLE_LINE);
+        if wanted.is_about_rate {
+            form.grow(wanted, |row| row.varies, Shape::Line, &mut spare);
+        }
         form.grow(wanted, |row| row.varies, most, &mut spare);
         form.grow(wanted, |row| row.varies, Shape::Line, &mut spare);
         let lanes =
             first_lanes + (first_lanes..lanes.min(LANES[1])).filter(|_| has_bars && spare.take(LINE)).count();
-        let has_title = has_bars && spare.take(TITLE_LINE);
+        let has_title = has_title_first || has_bars && spare.take(TITLE_LINE);
         form.grow(wanted, |row| !row.varies, Shape::Line, &mut spare);
         let reserved = (SPARE_LINES * LINE - lanes as f64 * LINE - further).max(0.0);
         // Flat rows get their plots only all together. One of them would lose its plot again as soon as another row varies.

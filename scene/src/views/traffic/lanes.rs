@@ -10,8 +10,8 @@ use crate::draw::geometry::Rect;
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Point};
 use crate::draw::parts::left;
-use crate::facts::incidents::{self, Kind};
-use crate::facts::load::Schedule;
+use crate::facts::incidents::{self, Kind, MemberChange, NodeFault};
+use crate::facts::load::{Schedule, on_timeline};
 use crate::narration::text;
 use ringside_core::Time;
 use ringside_core::order::by_number;
@@ -29,38 +29,56 @@ struct Lane {
     title: Title,
     /// The start and the end of each stripe. One that still lasts has no end.
     times: Vec<(Time, Option<Time>)>,
-    is_setting: bool,
+    topic: Topic,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Topic {
+    Setting,
+    /// The only join of each node of the title, with a stripe for each.
+    Joins,
+    Other,
 }
 
 impl Lanes {
     pub(super) fn of(view: &View<'_>) -> Self {
         let schedule = Schedule::shown(view);
         let mut single: Vec<Lane> = Vec::new();
-        let incidents = schedule.map(|it| incidents::within(view, &it.times())).unwrap_or_default();
+        let incidents = schedule.map(|it| incidents::within(view, &it)).unwrap_or_default();
         let partitions = Partitions::of(&incidents);
         for incident in incidents {
-            let is_setting = matches!(incident.kind, Kind::Setting(..));
+            let topic = match incident.kind {
+                Kind::Setting(..) => Topic::Setting,
+                Kind::Nodes(_, NodeFault::Change(MemberChange::Join)) => Topic::Joins,
+                Kind::Nodes(..) | Kind::Links(..) | Kind::Cluster(_) => Topic::Other,
+            };
             for title in
                 Title::all(view, &incident, partitions).into_iter().filter(|title| !title.words.is_empty())
             {
                 match single.iter_mut().find(|lane| lane.title == title) {
                     Some(lane) => lane.add(incident.from.at, incident.end()),
-                    None => single.push(Lane {
-                        title,
-                        times: vec![(incident.from.at, incident.end())],
-                        is_setting,
-                    }),
+                    None => {
+                        single.push(Lane { title, times: vec![(incident.from.at, incident.end())], topic });
+                    }
                 }
             }
         }
-        // Nodes and sites with the same fault at the same times share a lane.
+        // Nodes and sites with the same fault at the same times share a lane. So do joins, which take turns.
         let mut lanes: Vec<Lane> = Vec::new();
-        for lane in single {
-            match lanes
-                .iter_mut()
-                .find(|known| known.title.words == lane.title.words && known.times == lane.times)
-            {
+        for mut lane in single {
+            if lane.topic == Topic::Joins && lane.times.len() > 1 {
+                lane.topic = Topic::Other;
+            }
+            let fits = |known: &&mut Lane| {
+                known.topic == lane.topic
+                    && known.title.words == lane.title.words
+                    && (lane.topic == Topic::Joins || known.times == lane.times)
+            };
+            match lanes.iter_mut().find(fits) {
                 Some(known) => {
+                    if lane.topic == Topic::Joins {
+                        known.times.extend(lane.times);
+                    }
                     known.title.subject.sites.extend(lane.title.subject.sites);
                     known.title.subject.others.extend(lane.title.subject.others);
                 }
@@ -72,7 +90,7 @@ impl Lanes {
 
     /// One lane that is about no incident, from a time on.
     pub(super) fn since(words: String, from: Time) -> Self {
-        Self(vec![Lane { title: Title::plain(words), times: vec![(from, None)], is_setting: false }])
+        Self(vec![Lane { title: Title::plain(words), times: vec![(from, None)], topic: Topic::Other }])
     }
 
     pub(super) const fn len(&self) -> usize {
@@ -83,13 +101,13 @@ impl Lanes {
     /// the rest.
     pub(super) fn draw(mut self, view: &View<'_>, axes: &Axes, top: f64, rows: usize, canvas: &mut Canvas) {
         if self.len() > rows {
-            by_number(&mut self.0, |lane| lane.is_setting.into());
+            by_number(&mut self.0, |lane| (lane.topic == Topic::Setting).into());
             let rest = self.0.split_off(rows.saturating_sub(1));
             let words = shared_title(view, &rest, axes.right - axes.left);
             self.0.push(Lane {
                 title: Title::plain(words),
                 times: rest.into_iter().flat_map(|it| it.times).collect(),
-                is_setting: false,
+                topic: Topic::Other,
             });
         }
         for (row, lane) in (0..).zip(&self.0) {
@@ -98,7 +116,7 @@ impl Lanes {
     }
 
     pub(super) fn describe(&self, view: &View<'_>) -> Vec<String> {
-        let time = |at: Time| text::rounded(at.since(Time::ZERO));
+        let time = |at: Time| text::rounded(on_timeline(view, at));
         let when = |&(from, to): &(Time, Option<Time>)| match to {
             None => format!("since {}", time(from)),
             Some(to) if to == from => format!("at {}", time(from)),
@@ -160,14 +178,21 @@ impl Lane {
             }
         };
         let subject = &self.title.subject;
-        let ink = if let ([], [node]) = (&subject.sites[..], &subject.others[..]) {
-            Ink::Node(*node)
-        } else {
-            Ink::Muted
+        let ink = |index: usize| match (&subject.sites[..], &subject.others[..]) {
+            ([], [node]) => Ink::Node(*node),
+            ([], nodes) if self.topic == Topic::Joins => Ink::Node(nodes[index]),
+            _ => Ink::Muted,
         };
-        for [from, to] in stripes {
-            canvas
-                .draw(Rect::between(Point::new(from, rows[0]), Point::new(to, rows[1])).polygon().fill(ink));
+        // A join that waits for another one lies beneath it.
+        let mut stripes: Vec<_> = stripes.into_iter().enumerate().collect();
+        if self.topic == Topic::Joins {
+            by_number(&mut stripes, |(index, _)| {
+                self.times[*index].1.map_or(0, |end| u64::MAX - end.as_micros())
+            });
+        }
+        for (index, [from, to]) in stripes {
+            let stripe = Rect::between(Point::new(from, rows[0]), Point::new(to, rows[1]));
+            canvas.draw(stripe.polygon().fill(ink(index)));
         }
         canvas.draw(text.at(at));
     }

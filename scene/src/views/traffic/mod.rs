@@ -21,7 +21,9 @@ use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Rect;
 use crate::draw::mark::{Lettering, Point};
 use crate::draw::parts::left;
+use crate::facts::busy::has_capacity;
 use crate::facts::grid::Grid;
+use crate::facts::load::{Schedule, origin_of_timeline};
 use crate::facts::rows::Survey;
 use crate::facts::series::Series;
 use crate::narration::traffic::{of_rows, of_totals};
@@ -90,6 +92,8 @@ pub(crate) fn draw_beside(scene: &Scene<'_>, room: Rect, beside: Beside, canvas:
         marks_curves: curves_since.is_some(),
         rows: plots.as_ref().map(Plots::wanted).unwrap_or_default(),
         has_table: plots.is_none() && !beside.has_percentiles,
+        is_about_rate: has_capacity(view.recording)
+            && Schedule::shown(view).map(|it| it.rates()).is_some_and(|[low, high]| low < high),
     };
     let form = Form::fitting(room.size.height - summary.height(), &wanted, summary.height() - LEAST_HEIGHT);
 
@@ -164,7 +168,11 @@ impl Panel<'_, '_> {
         if let Some(since) = curves_since {
             Lanes::since(view.word("curves"), since).draw(view, &axes, self.take(LINE).y, 1, canvas);
         }
-        axes.draw_times(self.take(LINE).y + LINE / 2.0, canvas);
+        axes.draw_times(
+            origin_of_timeline(view.recording, view.position),
+            self.take(LINE).y + LINE / 2.0,
+            canvas,
+        );
     }
 
     fn draw_counts(&mut self, canvas: &mut Canvas) {

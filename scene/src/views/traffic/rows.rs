@@ -8,6 +8,7 @@ use crate::draw::geometry::Rect;
 use crate::draw::label::Label;
 use crate::draw::mark::{Ink, Lettering, Mark, Point, Stroke};
 use crate::draw::parts::{left, right};
+use crate::facts::load::on_timeline;
 use crate::facts::rows::{Row, Rows, Survey, Trend};
 use crate::facts::series::{RequestKind, Series, Tail};
 use crate::narration::{label, text};
@@ -197,7 +198,7 @@ impl<'p, 'a> Plots<'p, 'a> {
     fn copy_entries(&self, shape: Shape) -> Vec<Vec<Entry>> {
         let view = self.view;
         let (at, last) = self.series.copies.last().copied().unwrap_or_default();
-        let time = |at: Time| text::rounded(at.since(Time::ZERO));
+        let time = |at: Time| text::rounded(on_timeline(view, at));
         // A sample can be a whole bar old, so it comes with its time.
         let latest = view.say("{n} at {time}", &[&text::grouped(last.stale), &time(at)]);
         let merging = |label, older| if view.has_word_like(label, older) { label } else { older };

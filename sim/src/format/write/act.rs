@@ -53,7 +53,7 @@ pub(super) fn act(writer: &mut Writer<'_>, act: &Act) -> (&'static str, String) 
     (act.name(), value)
 }
 
-fn workload(Workload { clients, rate, keys, zipf, reads, lasts }: &Workload) -> String {
+fn workload(Workload { clients, rate, keys, zipf, reads, lasts, role: _ }: &Workload) -> String {
     let mut fields = Fields::default();
     fields.add("rate", rate.to_string());
     fields.add("for", span(*lasts));

@@ -1,8 +1,7 @@
 //! The work of nodes that have a capacity: what they did, what waited, and what they shed.
 
 use super::{Op, Trace, What};
-use crate::model::act::Act;
-use crate::model::capacity::Capacity;
+use crate::model::capacity::{Capacity, CapacityInForce};
 use crate::model::setup::Setup;
 use crate::support::growing::Slice;
 use ringside_core::{NodeId, Span};
@@ -64,25 +63,32 @@ impl Trace {
     /// The capacity in force at a position.
     #[must_use]
     pub fn capacity_at(&self, setup: &Setup, position: u64) -> Capacity {
-        let set = self.capacity_changes().take_while(|(at, _)| *at <= position).last();
-        set.map_or(setup.capacity, |(_, capacity)| capacity)
+        self.capacity_in_force(setup, position).at(self.time_of(position))
+    }
+
+    /// The capacity as the actions up to a position have left it.
+    #[must_use]
+    pub fn capacity_in_force(&self, setup: &Setup, position: u64) -> CapacityInForce {
+        let mut capacity = CapacityInForce::new(setup.capacity);
+        for (_, event) in self.acts().take_while(|(at, _)| *at <= position) {
+            event.act().into_iter().for_each(|act| capacity.apply(event.at, act));
+        }
+        capacity
     }
 
     /// The capacities in force from one position to another, in order and without consecutive duplicates; never empty.
     #[must_use]
     pub fn capacities(&self, setup: &Setup, from: u64, to: u64) -> Vec<Capacity> {
-        let later = self.capacity_changes().filter(|(at, _)| from < *at && *at <= to);
-        let mut all = vec![self.capacity_at(setup, from)];
-        all.extend(later.map(|(_, capacity)| capacity));
+        let mut capacity = self.capacity_in_force(setup, from);
+        let mut all = vec![capacity.at(self.time_of(from))];
+        for (_, event) in self.acts().filter(|(at, _)| from < *at && *at <= to) {
+            all.push(capacity.at(event.at));
+            event.act().into_iter().for_each(|act| capacity.apply(event.at, act));
+            all.push(capacity.at(event.at));
+        }
+        all.push(capacity.at(self.time_of(to.max(from))));
         all.dedup();
         all
-    }
-
-    fn capacity_changes(&self) -> impl Iterator<Item = (u64, Capacity)> {
-        self.acts().filter_map(|(position, event)| {
-            let Some(Act::Set(change)) = event.act() else { return None };
-            Some((position, change.capacity?))
-        })
     }
 
     /// How long the work of the event that leads to a position had been in a queue; `None` if it had not.

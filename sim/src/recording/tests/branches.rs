@@ -1,7 +1,8 @@
 //! After any sequence of rewinds and actions, a branch equals a run from the beginning, also in all that it has inherited.
 
 use super::*;
-use crate::model::workload::Workload;
+use crate::model::capacity::Capacity;
+use crate::model::workload::{Workload, WorkloadRole};
 
 const WIDTH: Span = Span::from_millis(150);
 
@@ -51,7 +52,16 @@ fn acted(run: &Recording, position: u64, dice: &mut Rng) -> Option<Recording> {
         5 => Act::Heal,
         6 => request(OperationKind::Delete { context: Carried::Session }),
         7 => Act::StopWorkloads,
-        8 => Act::Workload(Workload { clients: 2, rate: 80, keys: 3, zipf: None, reads, lasts }),
+        8 => Act::Workload(Workload {
+            clients: 2,
+            rate: 80,
+            keys: 3,
+            zipf: None,
+            reads,
+            lasts,
+            role: [WorkloadRole::Plain, WorkloadRole::Limited(Capacity::of(40)), WorkloadRole::NewRate]
+                [usize::try_from(dice.below(3)).unwrap()],
+        }),
         9 => Act::Leave(node),
         10 => return run.undo(),
         11 => Act::Replay { matcher: Matcher { kind: Some(Kind::Write), ..Matcher::default() }, count: 2 },

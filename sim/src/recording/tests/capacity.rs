@@ -8,8 +8,11 @@ use crate::model::capacity::Capacity;
 use crate::model::claim::Claim;
 use crate::model::scenario::ScenarioFile;
 use crate::model::vocabulary::ConfigChange;
+use crate::model::workload::{Workload, WorkloadRole};
 use crate::recording::Recording;
 use crate::share::link::FileLink;
+use crate::support::ratio::Ratio;
+use crate::support::rng::Rng;
 use ringside_core::{Span, Time};
 
 /// One node, whose queue holds four units of 25 ms each.
@@ -228,4 +231,94 @@ fn shed_writes_in_one_datacenter_do_not_make_up_for_a_crash_in_another() {
     let put = run.trace().op_named("w").unwrap();
     assert_eq!(put.failure(), Some(Failure::TooFew { have: 1, need: 4 }));
     assert_eq!(run.trace().overload(run.setup(), put), None);
+}
+
+fn traffic(rate: u32, millis: u64, role: WorkloadRole) -> Act {
+    let lasts = Span::from_millis(millis);
+    Act::Workload(Workload { clients: 2, rate, keys: 20, zipf: None, reads: Ratio::new(1, 2), lasts, role })
+}
+
+/// Five nodes after these manual actions, each at its time in µs.
+fn acted(seed: u64, acts: impl IntoIterator<Item = (u64, Act)>) -> Recording {
+    let file =
+        ScenarioFile::parse(&format!("ringside = 2\nseed = {seed}\nuntil = '8s'")).expect("it is valid");
+    let mut run = Recording::open(file, Vec::new());
+    for (micros, act) in acts {
+        run.run_to_end();
+        let at = Time::from_micros(micros);
+        run = run.branch(run.position_at(at), at, act).expect("it is possible");
+    }
+    run.run_to_end();
+    run
+}
+
+#[test]
+fn a_limited_workload_has_its_capacity_until_the_last_request_of_its_continuation() {
+    let limit = Capacity::of(50);
+    let run = acted(
+        1,
+        [
+            (1_001, traffic(20, 1_000, WorkloadRole::Limited(limit))),
+            (501_007, traffic(200, 1_000, WorkloadRole::NewRate)),
+        ],
+    );
+    let requests = run.trace().requests();
+    assert_eq!(requests.len(), 11 + 200);
+    assert!(requests.iter().all(|op| run.snapshot(op.start_at).capacity == limit));
+    assert!(requests.iter().any(|op| op.failure() == Some(Failure::Overloaded)));
+    assert_eq!(run.load_period(run.len()).map(|period| period.begins), Some(run.acts()[0].after + 1));
+    assert_eq!(run.snapshot(run.len()).capacity, Capacity::Unlimited);
+    assert_eq!(
+        run.trace().capacities(run.setup(), 0, run.len()),
+        [Capacity::Unlimited, limit, Capacity::Unlimited]
+    );
+}
+
+#[test]
+fn the_steps_of_workloads_with_roles_give_the_same_requests() {
+    for seed in 0..30 {
+        let mut dice = Rng::named(seed, "roles");
+        let mut at = 0;
+        let acts = (0..6).map(|_| {
+            at += 1 + dice.below(700_000);
+            let rate = 20 + u32::try_from(dice.below(200)).unwrap();
+            let set = ConfigChange { capacity: Some(Capacity::of(80)), ..ConfigChange::default() };
+            let act = match dice.below(8) {
+                0..3 => traffic(rate, 600, WorkloadRole::Limited(Capacity::of(40))),
+                3 | 4 => traffic(rate, 600, WorkloadRole::NewRate),
+                5 => traffic(rate, 600, WorkloadRole::Extension),
+                6 => Act::StopWorkloads,
+                _ => Act::Set(set),
+            };
+            (at, act)
+        });
+        let manual = acted(seed, acts);
+        let text = manual.file().with_acts(manual.acts()).to_toml();
+        let mut written =
+            Recording::open(ScenarioFile::parse(&text).expect("it was just written"), Vec::new());
+        written.run_to_end();
+        let requests = |run: &Recording| -> Vec<_> {
+            let of = |op: &crate::history::trace::Op| {
+                (
+                    op.start,
+                    op.end.as_ref().map(|end| (end.at, end.outcome)),
+                    run.trace().capacity_at(run.setup(), op.start_at),
+                )
+            };
+            run.trace().requests().iter().map(of).collect()
+        };
+        assert_eq!(requests(&written), requests(&manual), "{text}");
+
+        let link =
+            FileLink::parse(&FileLink::to_run(None, &manual, None).to_text()).expect("it was just written");
+        assert_eq!(link.acts, manual.acts());
+    }
+}
+
+#[test]
+fn a_link_cannot_give_a_role_to_a_step() {
+    let file = file("", "{ workload = { rate = 1, for = '1s' } }").unwrap();
+    let file = file.edited(|scenario| scenario.steps[0].act = traffic(1, 1_000, WorkloadRole::NewRate));
+    let error = FileLink::parse(&FileLink::to(file).to_text()).unwrap_err().to_string();
+    assert!(error.contains("only a manual workload can have a role"), "{error}");
 }

@@ -3,7 +3,7 @@
 use super::*;
 use crate::history::trace::MessageRecord;
 use crate::model::act::NetworkChange;
-use crate::model::workload::Workload;
+use crate::model::workload::{Workload, WorkloadRole};
 
 #[test]
 fn a_manual_replay_sends_what_was_sent_before_it() {
@@ -29,8 +29,15 @@ fn a_manual_replay_sends_what_was_sent_before_it() {
 #[test]
 fn manual_workloads_are_numbered_after_those_of_the_scenario() {
     let reads = Ratio { numerator: 1, denominator: 2 };
-    let load =
-        Workload { clients: 2, rate: 100, keys: 3, zipf: Some(990), reads, lasts: Span::from_millis(100) };
+    let load = Workload {
+        clients: 2,
+        rate: 100,
+        keys: 3,
+        zipf: Some(990),
+        reads,
+        lasts: Span::from_millis(100),
+        role: WorkloadRole::Plain,
+    };
     let mut scenario = Scenario::default();
     scenario.steps = vec![at(1, Act::Workload(load))];
     let first = run(scenario);
@@ -91,6 +98,7 @@ fn workloads_can_be_stopped_and_others_begin_after_them() {
         zipf: None,
         reads: Ratio::ZERO,
         lasts: Span::from_secs(1),
+        role: WorkloadRole::Plain,
     };
     let mut scenario = Scenario::default();
     scenario.steps = vec![

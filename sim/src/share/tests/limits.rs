@@ -5,7 +5,7 @@ use crate::format::MAX_STEPS;
 use crate::model::act::{Carried, Operation, OperationKind};
 use crate::model::lesson::{Lesson, Stop, Task, Way};
 use crate::model::vocabulary::ConfigChange;
-use crate::model::workload::Workload;
+use crate::model::workload::{Workload, WorkloadRole};
 use crate::support::clock::MAX_DRIFT;
 use crate::support::delay::Delay;
 use crate::support::spelling::value::{MAX_SETTING, MAX_SPAN, MAX_TIME};
@@ -133,7 +133,15 @@ fn operations_that_no_file_may_have_are_refused() {
 #[test]
 fn actions_out_of_bounds_are_refused() {
     let (node, matcher) = (NodeId(0), crate::model::act::Matcher::default());
-    let load = Workload { clients: 1, rate: 1, keys: 1, zipf: None, reads: Ratio::ZERO, lasts: LONG };
+    let load = Workload {
+        clients: 1,
+        rate: 1,
+        keys: 1,
+        zipf: None,
+        reads: Ratio::ZERO,
+        lasts: LONG,
+        role: WorkloadRole::Plain,
+    };
     for (act, why) in [
         (Act::Crash(NodeId(5)), "it names a node that does not exist"),
         (Act::Replace { dead: node, new: node }, "a node cannot replace itself"),

@@ -12,7 +12,10 @@ use yew::prelude::*;
 /// The controls for a task.
 pub(super) fn of_task(page: &Page, task: &TaskState<'_>) -> Html {
     let control = |(act, label): &(&Act, String)| {
-        if let Act::Set(change) = act {
+        // A capacity has no list of values to choose from, so its task gets a button.
+        if let Act::Set(change) = act
+            && change.capacity.is_none()
+        {
             return setting(page, change);
         }
         let act = Act::clone(act);

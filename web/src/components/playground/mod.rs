@@ -1,6 +1,7 @@
 //! The playground: put and get, the quorum, and the topics. An opened file has experiments in their place.
 
 pub(super) mod experiments;
+pub(super) mod rate;
 
 use super::layout::{Width, use_width};
 use super::opening;

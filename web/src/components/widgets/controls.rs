@@ -18,6 +18,9 @@ pub(crate) struct SliderProps {
     pub(crate) hint: Option<AttrValue>,
     pub(crate) min: i32,
     pub(crate) max: i32,
+    /// The distance between two values.
+    #[prop_or(1)]
+    pub(crate) step: i32,
     /// If set, the value is also an input field that accepts numbers up to this maximum.
     #[prop_or_default]
     pub(crate) typed_max: Option<i32>,
@@ -107,7 +110,7 @@ pub(crate) fn Slider(props: &SliderProps) -> Html {
             // Going back in history, a browser would restore the values of other controls into this one.
             <input ref={input} type="range" autocomplete="off" aria-label={&props.name} aria-valuetext={words}
                 aria-describedby={props.described_by.clone()} aria-disabled={(props.min == props.max).then_some("true")}
-                min={props.min.to_string()} max={props.max.to_string()} step="1" value={value.to_string()}
+                min={props.min.to_string()} max={props.max.to_string()} step={props.step.to_string()} value={value.to_string()}
                 {oninput} onchange={(!props.live).then_some(onchange)} {onkeydown} {onblur}/>
         </div>
     }

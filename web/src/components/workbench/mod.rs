@@ -1,5 +1,6 @@
 //! The workbench: every control, the sequence strip and the event log.
 
+mod capacity;
 pub(super) mod client;
 pub(super) mod levels;
 pub(super) mod links;

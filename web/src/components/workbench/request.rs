@@ -2,6 +2,7 @@
 
 use super::client::{Client, change_sender};
 use super::workload;
+use crate::components::playground::rate::RateSlider;
 use crate::components::scrolling;
 use crate::components::widgets::controls::List;
 use crate::components::widgets::disclosure::Disclosure;
@@ -72,17 +73,20 @@ pub(crate) fn RequestForm(props: &RequestFormProps) -> Html {
         <>
             <button type="submit" form={FORM} class={full.then_some("primary")}>{ "Put" }</button>
             <button type="button" onclick={sends(get)}>{ "Get" }</button>
-            if full {
-                <button type="button" onclick={sends(delete)}>{ "Delete" }</button>
-            } else {
-                { workload::button(&page) }
-            }
         </>
     };
+    let delete = html! { <button type="button" onclick={sends(delete)}>{ "Delete" }</button> };
+    let last = if full { delete } else { workload::button(&page) };
+    // Under traffic, a narrow window gives the room of the buttons to the rate. They then join their fields.
+    let has_rate = page.session().traffic_rate().is_some();
     html! {
         <>
             if let Some(Apart { beside, between }) = &props.apart {
-                <div class="moves">{ buttons.clone() }{ beside.clone() }</div>
+                <div class="moves">
+                    if has_rate { <RateSlider/> } else { { buttons.clone() } }
+                    { last.clone() }
+                    { beside.clone() }
+                </div>
                 { between.clone() }
             }
             <form id={FORM} class="request panel" aria-label="Request" onsubmit={submit}>
@@ -92,7 +96,12 @@ pub(crate) fn RequestForm(props: &RequestFormProps) -> Html {
                     { field("Value", "value", value, value_error, type_value) }
                 </div>
                 if full { <Coordinator/> }
-                if props.apart.is_none() { <div class="buttons">{ buttons }</div> }
+                if props.apart.is_none() {
+                    <div class="buttons">{ buttons }{ last }</div>
+                    <RateSlider/>
+                } else if has_rate {
+                    <div class="buttons">{ buttons }</div>
+                }
                 if full {
                     <Disclosure title="For a single request" class="asking"><Client/></Disclosure>
                     <div class="buttons of-traffic">{ workload::button(&page) }</div>

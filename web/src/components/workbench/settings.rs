@@ -1,5 +1,6 @@
 //! The settings of the workbench. The quorum and the ring are always visible; the rest is in collapsible groups.
 
+use super::capacity::CapacityField;
 use super::mechanisms::Mechanisms;
 use super::members::Join;
 use super::messages::Messages;
@@ -46,6 +47,7 @@ pub(crate) fn Settings() -> Html {
                 <p id={RING_MEANING} class="off-screen">{ "Changing this starts a new run on a new ring; this run is kept." }</p>
                 { slider("Nodes", [nodes, NODES, Setup::MAX_NODES], Restart::Nodes) }
                 { slider("Virtual nodes", [vnodes, VNODES, Setup::MAX_VNODES], Restart::Tokens) }
+                <CapacityField/>
                 <Staggered turn=5>
                     <Disclosure title="Cluster setup" class="mechanisms"><ClusterSetup/></Disclosure>
                     <Disclosure title="Mechanisms" class="mechanisms"><Mechanisms/></Disclosure>

@@ -6,7 +6,7 @@ use super::{Draw, times};
 use crate::model::act::{Act, Carried, Matcher, Operation, OperationKind};
 use crate::model::scenario::{Scenario, Step, When};
 use crate::model::vocabulary::ConfigChange;
-use crate::model::workload::Workload;
+use crate::model::workload::{Workload, WorkloadRole};
 use crate::support::ratio::Ratio;
 use crate::support::rng::Rng;
 use ringside_core::{Config, Detector, Key, Kind, NodeId, Span, Time, Tombstones};
@@ -131,7 +131,15 @@ impl Draw {
     /// Half a second of puts to mostly different keys, at up to `most` per second.
     fn writes(&mut self, most: u32) -> Act {
         let (rate, lasts) = (self.small(4, most), Span::from_millis(500));
-        Act::Workload(Workload { clients: 2, rate, keys: 1_000, zipf: None, reads: Ratio::ZERO, lasts })
+        Act::Workload(Workload {
+            clients: 2,
+            rate,
+            keys: 1_000,
+            zipf: None,
+            reads: Ratio::ZERO,
+            lasts,
+            role: WorkloadRole::Plain,
+        })
     }
 
     /// An interval of background work: mostly under a minute, sometimes hours.

@@ -12,7 +12,7 @@ mod setup;
 
 use crate::model::act::{Act, Carried, Matcher, Operation, OperationKind};
 use crate::model::scenario::{Scenario, ScenarioFile, Step, When};
-use crate::model::workload::Workload;
+use crate::model::workload::{Workload, WorkloadRole};
 use crate::support::delay::{Delay, Preset};
 use crate::support::ratio::Ratio;
 use crate::support::rng::{Purpose, Rng};
@@ -187,6 +187,7 @@ impl Draw {
             zipf: (self.rng.below(2) == 0).then(|| self.small(100, 2_000)),
             reads: Ratio { numerator: self.small(1, 6), denominator: 7 },
             lasts: Span::from_millis(u64::from(self.small(1, 300))),
+            role: WorkloadRole::Plain,
         };
         let at = Time::from_micros(self.rng.below(1_000_000));
         Step { when: When::At(at), act: Act::Workload(load), say: None }
