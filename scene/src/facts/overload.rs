@@ -26,6 +26,8 @@ pub(crate) struct Overload {
     pub(crate) failures: usize,
     pub(crate) source: Source,
     pub(crate) strain: Strain,
+    /// Whether a cluster without stopped nodes or a partition has members that are not overloaded.
+    pub(crate) is_partial: bool,
 }
 
 /// What the clients ask of the nodes, and what each can do.
@@ -134,7 +136,17 @@ impl Overload {
             loads.iter().any(|it| is_member(it.node) && !nodes.contains(&it.node) && it.percent <= SPARE);
         let otherwise = if has_spare { Source::UnevenLoad } else { Source::Unknown };
         let strain = Strain::of(view, ops.last()?.start)?;
-        Some(Self { nodes, failures, source: Source::of(view, ops, strain).unwrap_or(otherwise), strain })
+        let members = view.snapshot.plan.members();
+        let is_partial = !view.snapshot.is_split()
+            && members.iter().all(|node| view.runs(*node))
+            && members.iter().any(|node| !nodes.contains(node));
+        Some(Self {
+            nodes,
+            failures,
+            source: Source::of(view, ops, strain).unwrap_or(otherwise),
+            strain,
+            is_partial,
+        })
     }
 }
 

@@ -3,6 +3,7 @@
 //! Only the requests since the latest fault, setting or change of the rate count. Most findings rest on the first request that shows them, so they hold
 //! until the next action, and a caption need not change with the counts.
 
+use super::busy::capacity_under_load;
 use super::cause::Reach;
 use super::overload::{Overload, settled_since};
 use super::series::RequestKind;
@@ -28,6 +29,8 @@ pub(crate) struct Situation<'a> {
     pub(crate) trouble: Option<Trouble>,
     /// Why the requests meet the gravest harm that they have met since that action.
     pub(crate) cause: Option<Cause<'a>>,
+    /// Whether that cause is a fault's, and overload has made other requests fail.
+    pub(crate) has_further_overload: bool,
     /// How the requests get by; `None` until one that is going to time out would have done so, and if that is not known.
     pub(crate) course: Option<Course>,
 }
@@ -110,7 +113,10 @@ impl<'a> Situation<'a> {
             Some(Cause::PastOverload) | None => overload().or(cause),
             Some(_) => cause,
         };
-        Self { action, cause, course: requests.course(trouble.as_ref()), trouble }
+        let has_further_overload = matches!(cause, Some(Cause::NoQuorum { .. } | Cause::AtPausedNode))
+            && capacity_under_load(view).limit().is_some()
+            && requests.all().any(|op| requests.has_failed(op) && requests.is_shed(op));
+        Self { action, cause, has_further_overload, course: requests.course(trouble.as_ref()), trouble }
     }
 }
 
@@ -160,6 +166,11 @@ impl<'a> Requests<'_, 'a> {
 
     fn has_failed(&self, op: &Op) -> bool {
         op.end_by(self.view.position).is_some_and(|end| end.outcome != OpOutcome::Ok)
+    }
+
+    /// Whether overload is why a request has failed.
+    fn is_shed(&self, op: &Op) -> bool {
+        self.view.trace().overload(self.view.setup(), op).is_some()
     }
 
     fn cause_of(&self, harm: TrafficHarm, trouble: Option<&Trouble>) -> Option<Cause<'a>> {
@@ -216,8 +227,19 @@ impl<'a> Requests<'_, 'a> {
             return Some(Cause::NoNode);
         }
         let recent = self.all().rev().filter(|op| self.has_failed(op)).take(SAMPLE);
-        let (shed, others): (Vec<&Op>, Vec<&Op>) =
-            recent.partition(|op| self.view.trace().overload(self.view.setup(), op).is_some());
+        let (shed, others): (Vec<&Op>, Vec<&Op>) = recent.partition(|op| self.is_shed(op));
+        let failed = || self.all().filter(|op| self.has_failed(op) && !self.is_shed(op));
+        let is_explicable =
+            matches!(trouble, Some(Trouble::Partition | Trouble::Stopped(_))) && has_plain_quorums(self.view);
+        // These causes last as long as the fault. By their numbers, they would take turns with an overload.
+        if is_explicable && !others.is_empty() {
+            if let Some(blocked) = failed().take(SAMPLE).find(|op| self.lacks_quorum(op)) {
+                return Some(self.no_quorum(blocked));
+            }
+            if failed().take(SAMPLE).any(|op| self.view.state(handler(op)) == NodeState::Paused) {
+                return Some(Cause::AtPausedNode);
+            }
+        }
         if shed.len() > others.len()
             && let Some(overload) = Overload::now(self.view, self.since)
         {
@@ -227,22 +249,8 @@ impl<'a> Requests<'_, 'a> {
             return Some(Cause::Overload(Overload { failures, ..overload }));
         }
         let Some(latest) = others.first() else { return Some(Cause::PastOverload) };
-        let failed = || {
-            self.all().filter(|op| {
-                self.has_failed(op) && self.view.trace().overload(self.view.setup(), op).is_none()
-            })
-        };
-        if !matches!(trouble, Some(Trouble::Partition | Trouble::Stopped(_))) || !has_plain_quorums(self.view)
-        {
+        if !is_explicable {
             return Some(Cause::Failures);
-        }
-        let is_at_paused_node = |op: &Op| self.view.state(handler(op)) == NodeState::Paused;
-        let blocked = failed().take(SAMPLE).find(|op| self.lacks_quorum(op));
-        if let Some(blocked) = blocked {
-            return Some(self.no_quorum(blocked));
-        }
-        if failed().take(SAMPLE).any(is_at_paused_node) {
-            return Some(Cause::AtPausedNode);
         }
         if !failed().take(SAMPLE).all(|op| self.has_waited_for_silent_replicas(op)) {
             return Some(Cause::Failures);

@@ -12,6 +12,8 @@ use ringside_sim::{Failure, Op};
 
 pub(crate) const HAS_PASSED: &str = "Overload made some requests fail, and has passed.";
 
+pub(crate) const ADDS_FAILURES: &str = "Overload has made further requests fail.";
+
 /// The caption of a running workload. It names no node, since those near their limit keep changing.
 pub(crate) fn live(overload: &Overload) -> Sentence {
     let harm = harm(overload);
@@ -37,7 +39,7 @@ pub(crate) fn live(overload: &Overload) -> Sentence {
             Sentence::new(format!("The cluster is too small, so {harm}."), rest)
         }
         Source::UnevenLoad | Source::Unknown => {
-            let spread = if overload.source == Source::UnevenLoad { ", spread unevenly" } else { "" };
+            let spread = if overload.is_partial { ", spread unevenly" } else { "" };
             let rest = match asked {
                 Some(asked) => format!("{asked}{spread}; a node can do {}.", number(capacity)),
                 None => format!("A node can do {} reads and writes a second.", number(capacity)),

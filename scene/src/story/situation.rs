@@ -70,7 +70,7 @@ impl Scene<'_> {
         if !self.beat.is_live() || !self.is_about_traffic() || self.exact || !view.is_under_load() {
             return None;
         }
-        let Situation { action, trouble, cause, course } = Situation::of(view);
+        let Situation { action, trouble, cause, has_further_overload, course } = Situation::of(view);
         let totals = self.totals(view);
         let change = self.membership_change();
         let is_changing = change.is_some();
@@ -86,6 +86,9 @@ impl Scene<'_> {
             (Some(Cause::Stale(_, why)), Some(news), None) => news.sentence.and(of_stale_gets(view, *why)),
             (Some(Cause::Failures), Some(news), None) => news.sentence.and(FAILED_SINCE),
             (Some(Cause::PastOverload), Some(news), None) => news.sentence.and(overload::HAS_PASSED),
+            (Some(cause), ..) if has_further_overload => {
+                of_cause(view, trouble.as_ref(), cause).and(overload::ADDS_FAILURES)
+            }
             (Some(cause), ..) => of_cause(view, trouble.as_ref(), cause),
             (None, Some(news), Some(trouble)) => news.sentence.and(&of_trouble(view, trouble)),
             (None, Some(news), None) => news.sentence,

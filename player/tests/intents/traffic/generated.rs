@@ -105,6 +105,14 @@ impl Evidence<'_> {
         (1_000_000 + gap / 2) / gap
     }
 
+    /// Whether overload has made a request fail that began within the last two seconds.
+    fn has_shed_lately(&self) -> bool {
+        let run = self.session.recording();
+        let ended = run.trace().requests().iter().filter(|op| op.end_by(self.session.position()).is_some());
+        let mut recent = ended.filter(|op| self.session.time().since(op.start) <= Span::from_secs(2));
+        recent.any(|op| run.trace().overload(run.setup(), op).is_some())
+    }
+
     /// Whether a node has been overloaded within the last five seconds.
     fn has_overloaded_node(&self) -> bool {
         let run = self.session.recording();
@@ -151,17 +159,25 @@ impl Evidence<'_> {
     fn unsupported(&self, caption: &str) -> Option<&'static str> {
         let now = self.session.snapshot();
         let is_recovery = caption.contains(" mended ");
-        let rules: [(&str, &dyn Fn() -> bool); 29] = [
+        let rules: [(&str, &dyn Fn() -> bool); 30] = [
             ("Requests succeed.", &|| self.failed().next().is_none() && !self.has_stale_get()),
             ("requests succeed", &|| !self.has_recent_failure()),
             ("still make a quorum", &|| self.failed().next().is_none() && !self.has_key_without_quorum()),
             ("cannot keep up", &|| self.has_overloaded_node()),
+            ("further requests fail", &|| {
+                let run = self.session.recording();
+                self.failed().any(|op| run.trace().overload(run.setup(), op).is_some())
+            }),
             ("too small", &|| self.has_overloaded_node()),
             ("still too few", &|| self.failed().next().is_some() && self.has_overloaded_node()),
             ("barely keep up", &|| self.has_overloaded_node()),
             ("each to", &|| caption.contains(&format!(" {} requests a second", self.rate()))),
             ("cannot reach", &|| self.has_key_without_quorum()),
-            (" fail.", &|| self.failed().next().is_some()),
+            (" fail.", &|| {
+                // An overload goes on through an action, so its failures may precede that.
+                self.failed().next().is_some()
+                    || caption.contains("so some requests fail") && self.has_shed_lately()
+            }),
             ("Too few nodes", &|| {
                 (now.nodes.iter().filter(|node| node.runs() && now.plan.has(node.id)).count() as u32)
                     < now.config.r.max(now.config.w)

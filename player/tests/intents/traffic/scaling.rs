@@ -115,7 +115,8 @@ fn quick_presses_are_queued_and_end_the_overload() {
         let cured = "10 nodes keep up. The same 400 requests a second now spread over more nodes.";
         assert!(captions.iter().any(|it| it.starts_with(cured)), "{captions:#?}");
         assert!(successes(&session) >= 398, "{}", successes(&session));
-        assert!(picture(&session).contains("5 nodes join: from 6."), "{}", picture(&session));
+        assert!(has_text(&session, "5 nodes join"));
+        assert!(picture(&session).contains("F join: from 6."), "{}", picture(&session));
     }
 }
 

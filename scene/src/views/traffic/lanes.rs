@@ -12,9 +12,10 @@ use crate::draw::mark::{Ink, Point};
 use crate::draw::parts::left;
 use crate::facts::incidents::{self, Kind, MemberChange, NodeFault};
 use crate::facts::load::{Schedule, on_timeline};
+use crate::facts::sites::Grouped;
 use crate::narration::text;
-use ringside_core::Time;
 use ringside_core::order::by_number;
+use ringside_core::{NodeId, Time};
 use titles::{Partitions, Title};
 
 /// The height of a stripe, and the width of one that marks an instant.
@@ -25,6 +26,7 @@ const APART: f64 = 5.0;
 
 pub(super) struct Lanes(Vec<Lane>);
 
+#[derive(Clone)]
 struct Lane {
     title: Title,
     /// The start and the end of each stripe. One that still lasts has no end.
@@ -125,7 +127,7 @@ impl Lanes {
         let sentence = |lane: &Lane| {
             format!("{}: {}.", lane.title.text(view), text::list(lane.times.iter().map(when).collect()))
         };
-        self.0.iter().map(sentence).collect()
+        self.0.iter().flat_map(Lane::parts).map(|lane| sentence(&lane)).collect()
     }
 }
 
@@ -148,6 +150,18 @@ fn shared_title(view: &View<'_>, rest: &[Lane], width: f64) -> String {
 }
 
 impl Lane {
+    /// A lane for each join of this one, or else this one. Without their colours, the stripes do not say whose they are.
+    fn parts(&self) -> Vec<Self> {
+        if self.topic != Topic::Joins {
+            return vec![self.clone()];
+        }
+        let part = |(node, times): (&NodeId, &(Time, Option<Time>))| {
+            let subject = Grouped { sites: Vec::new(), others: vec![*node] };
+            Self { title: Title { subject, ..self.title.clone() }, times: vec![*times], topic: self.topic }
+        };
+        self.title.subject.others.iter().zip(&self.times).map(part).collect()
+    }
+
     /// Adds a stripe that begins no earlier than the others. It extends the last one if the two touch or overlap, as when a slow node
     /// gets slower still.
     fn add(&mut self, from: Time, to: Option<Time>) {
