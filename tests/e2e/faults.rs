@@ -207,7 +207,7 @@ fn the_network_loses_messages_and_a_workload_starts_and_stops() {
         clients: 3,
         rate: 150,
         keys: 2,
-        zipf: None,
+        zipf: Some(1_000),
         reads: Ratio::new(1, 2),
         lasts: Span::from_secs(1),
         role: WorkloadRole::Plain,

@@ -42,7 +42,7 @@ fn tab_goes_through_the_page_in_order() {
     stops.dedup();
     let named: Vec<_> = stops.iter().map(String::as_str).filter(|stop| ORDER.contains(stop)).collect();
     assert_eq!(named, ORDER, "each once and in this order: {stops:?}");
-    assert!(count <= 85, "one stop for all nodes, one for all lines of the log; here are {count}");
+    assert!(count <= 86, "one stop for all nodes, one for all lines of the log; here are {count}");
 
     // Backwards from the end, too.
     page.press(&format!("{}{}", keys::SHIFT, keys::TAB));

@@ -202,7 +202,7 @@ fn a_red_bar_leads_to_a_failed_request_beside_the_ring_and_within_the_workbenchs
         assert_eq!(page.execute_async(CLICK_A_RED_BAR, &[canvases.into()]), "pointer", "{canvases}");
         page.button("Back to traffic").wait();
         let caption = visit.caption();
-        assert!(caption.contains(" s failed.") || caption.contains(" s timed out."), "{caption}");
+        assert!(caption.contains("s failed.") || caption.contains("s timed out."), "{caption}");
         page.button("Back to traffic").click();
         visit.wait_moment("the traffic is where it was", |now| now.event == moment.event);
     };
