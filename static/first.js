@@ -49,15 +49,6 @@ addEventListener("click", ({ target }) => {
 });
 for (const kind of ["input", "hashchange"]) addEventListener(kind, showProgress);
 
-// The header's link scrolls to the topics, as on the live page.
-addEventListener("click", (event) => {
-  if (!event.target.matches?.("#first .to-topics")) return;
-  event.preventDefault();
-  const heading = document.getElementById("first-topics");
-  heading?.scrollIntoView();
-  heading?.focus();
-});
-
 addEventListener("click", (event) => {
   if (!event.target.matches?.("#first .skip")) return;
   event.preventDefault();

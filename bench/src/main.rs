@@ -6,6 +6,7 @@
 
 mod figures;
 mod growth;
+mod lessons;
 mod load;
 mod manual;
 mod native;
@@ -15,7 +16,6 @@ mod runs;
 mod search;
 mod stills;
 mod table;
-mod topics;
 mod traffic;
 mod wasm;
 
@@ -83,8 +83,8 @@ fn main() -> ExitCode {
         figures::outage(&mut table);
         playground::measure(&mut table, FRAME, HEAVY_FRAME);
     }
-    if wanted("topics") {
-        topics::measure(&mut table);
+    if wanted("lessons") {
+        lessons::measure(&mut table);
     }
     if wanted("manual") {
         manual::article(&mut table);

@@ -2,7 +2,6 @@
 
 use crate::actions::Action;
 use crate::actions::seek::Seek;
-use crate::activity::topic::Topic;
 use crate::activity::workbench::Sender;
 use crate::history::bookmark::Bookmark;
 use crate::playback::clock::Speed;
@@ -36,8 +35,6 @@ pub enum Intent {
     Writers(u32),
     /// Sets the visitor's run aside for a counterexample, whose comparison opens with this remedy.
     Counterexample(ScenarioFile, Option<String>),
-    /// Sets the visitor's run aside for a topic, or returns to it.
-    Topic(Option<Topic>),
     /// Steps through a request that has ended, in a *close-up* without the other requests, or returns to the traffic where it was.
     /// Whatever else changes the run or leaves the request returns there first.
     CloseUp(Option<RequestId>),
@@ -57,6 +54,9 @@ pub enum Intent {
     Sender(Sender),
     /// In the workbench, begins or ends the choice of one side of a partition.
     ChooseSide(Option<Vec<NodeId>>),
+    /// The *Next* of a lesson on the page. It shows the answer to an open question, does a task that the reader has not tried, goes
+    /// to the next stop, or shows the takeaways.
+    NextInLesson,
     /// Answers the question of the current stop with a choice, from 1.
     Answer(u32),
     /// Answers that the challenge cannot be done.

@@ -92,7 +92,16 @@ pub struct Recording {
 struct Repeated {
     has_requests: bool,
     has_actions: bool,
-    has_lesson: bool,
+    lesson: Option<Subject>,
+}
+
+/// What the pictures of a lesson's workloads are about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Subject {
+    /// Whatever its stops speak of, such as one key.
+    Stops,
+    /// All requests, as in a figure. A lesson with `tune` ends on a figure, and one with a capacity is about load.
+    Traffic,
 }
 
 impl Recording {
@@ -143,7 +152,22 @@ impl Recording {
     /// Whether the run's scenario, or the scenario that the run repeats, has a lesson.
     #[must_use]
     pub fn is_of_lesson(&self) -> bool {
-        self.repeated.has_lesson || self.scenario().lesson.is_some()
+        self.lesson_subject().is_some()
+    }
+
+    /// Whether the scenario's workloads only serve the texts of its lesson, so that the stops decide what is shown of them.
+    #[must_use]
+    pub fn leaves_workloads_to_lesson(&self) -> bool {
+        self.lesson_subject() == Some(Subject::Stops)
+    }
+
+    fn lesson_subject(&self) -> Option<Subject> {
+        let Scenario { lesson, setup, .. } = self.scenario();
+        let own = lesson.as_ref().map(|lesson| {
+            let is_about_traffic = !lesson.tune.is_empty() || setup.capacity.limit().is_some();
+            if is_about_traffic { Subject::Traffic } else { Subject::Stops }
+        });
+        own.or(self.repeated.lesson)
     }
 
     /// Whether the run's scenario, or the scenario that the run repeats, has a step other than a note.

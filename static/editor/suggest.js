@@ -24,6 +24,7 @@ const ITEMS = {
     quorum: "sloppy or strict",
     versions: "siblings or last-write-wins",
     read_repair: "when reads repair",
+    nodes: "a slider for the number of nodes",
     vnodes: "a slider for the tokens per node",
     keys: "drag the keys round a placed ring",
     tokens: "drag the nodes round a placed ring",

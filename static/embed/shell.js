@@ -134,7 +134,7 @@ export function tellHeight(element, { player, stage, drawing, panels }) {
  */
 export function reserveKnobs(knobs, tune, cases) {
   const names = new Set(tune.toLowerCase().replaceAll("-", "_").split(/[\s,+]+/));
-  const below = ["n", "r", "w", "quorum", "versions", "read_repair", "vnodes"].filter((name) => names.has(name));
+  const below = ["n", "r", "w", "quorum", "versions", "read_repair", "nodes", "vnodes"].filter((name) => names.has(name));
   // The labels decide in how many rows the cases wrap, so invisible buttons with those labels keep their room.
   const labels = cases.split(";").map((written) => written.split(":")[0].trim()).filter(Boolean);
   const row = make("span", { class: "row pending" }, ...labels.map((label) => make("button", { type: "button" }, label)));

@@ -176,12 +176,12 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
 .knob { flex: 1 1 140px; display: flex; justify-content: center; max-width: 320px; min-height: var(--control); }
 .knob.named { flex-basis: 220px; }
 .knob:is([data-knob="versions"], [data-knob="read_repair"], [data-knob="case"], .levels) { flex-basis: 100%; max-width: none; }
-.knob[data-knob="vnodes"] { flex-basis: 260px; }
+.knob[data-knob$="nodes"] { flex-basis: 260px; }
 .knob .row { flex: 0 1 auto; flex-wrap: wrap; justify-content: center; }
 .knob :is(b, .of, label) { font-weight: 600; white-space: nowrap; }
 .knob [type="range"] { border-radius: 6px; outline-offset: 0; }
 .knob .shown { min-width: 1ch; font-weight: 600; }
-.knob:not([data-knob]) .shown, [data-knob="vnodes"] .shown { min-width: 3ch; }
+.knob:not([data-knob]) .shown, [data-knob$="nodes"] .shown { min-width: 3ch; }
 .knob [type="checkbox"] { flex: none; width: 18px; accent-color: var(--ink); cursor: pointer; }
 .knob .pending { visibility: hidden; }
 [data-knob="case"] button { flex: 0 1 auto; padding-block: 4px; font-weight: 600; overflow-wrap: anywhere; }

@@ -22,7 +22,6 @@ fn a_visit_is_within_the_budget() {
     page.open(&site.url(""));
     // The playground starts no worker; a lesson does.
     page.get("link", "Quorums").click();
-    page.get("link", "Take the lesson").click();
     page.wait_until("judged", "document.querySelector('.lesson[data-judged=true]')");
     let asked = site.asked();
     let all: BTreeSet<&str> = asked.iter().map(String::as_str).collect();

@@ -150,7 +150,7 @@ fn the_last_challenge_leads_to_the_recap_which_prints_on_two_sheets() {
     }
     page.press(keys::ESCAPE);
     page.get("link", "Quorums").click();
-    page.region("Lesson").wait_text("Lesson 4 of 10");
+    page.region("Lesson").wait_text("Lesson 5 of 12");
     page.assert_no_errors();
 }
 

@@ -1,13 +1,29 @@
 //! The index of lessons, and the way through the essentials.
 
 use super::visit::Visit;
-use ringside_tests::browser::{PHONE, keys};
+use ringside_tests::browser::{Browser, PHONE, keys};
 
-pub(super) const TITLES: [&str; 10] = [
+pub(super) const NAMES: [&str; 12] = [
+    "scaling-out",
+    "hash-ring",
+    "load-balance",
+    "write-path",
+    "quorum-overlap",
+    "latency",
+    "read-path",
+    "sloppy-quorum",
+    "cap",
+    "vector-clocks",
+    "merkle-repair",
+    "gossip-spreads",
+];
+pub(super) const TITLES: [&str; 12] = [
+    "Scaling out",
     "Consistent hashing",
     "Virtual nodes",
     "Replication",
     "Quorums",
+    "Latency",
     "Read repair",
     "Hinted handoff",
     "CAP",
@@ -21,9 +37,20 @@ pub(super) fn cards(visit: &Visit) -> Vec<String> {
     visit.page.get("list", "Essentials").all("link").names()
 }
 
-fn next(visit: &Visit, step: usize) {
-    visit.page.button("Next").click();
-    visit.page.region("Lesson").wait_text(&format!("step {step} of"));
+/// Presses *Next* until the lesson is at this step. A question or a task on the way takes a press of its own.
+#[track_caller]
+pub(super) fn go_on_to(page: &Browser, step: usize) {
+    let panel = page.region("Lesson");
+    panel.wait();
+    for _ in 0..step * 3 {
+        page.wait_until("it is idle", "!document.querySelector('main').ariaBusy");
+        if panel.text().contains(&format!("step {step} of")) {
+            return;
+        }
+        page.button("Next").click();
+        page.next_frame();
+    }
+    panel.wait_text(&format!("step {step} of"));
 }
 
 #[test]
@@ -32,25 +59,24 @@ fn progress_outlasts_the_page_until_it_is_reset() {
     let visit = Visit::to("");
     let page = &visit.page;
     page.get("link", "Quorums").click();
-    page.get("link", "Take the lesson").click();
-    page.region("Lesson").get("heading", TITLES[3]).wait();
-    (1..=2).for_each(|step| next(&visit, step));
+    page.region("Lesson").get("heading", TITLES[4]).wait();
+    go_on_to(page, 2);
     visit.reload_at("#lessons");
-    assert_eq!(cards(&visit)[3], "Quorums step 2 of 5");
+    assert_eq!(cards(&visit)[4], "Quorums step 2 of 5");
     page.get("link", "Continue: Quorums").click();
     page.region("Lesson").wait_text("step 2 of 5");
-    (3..=4).for_each(|step| next(&visit, step));
+    go_on_to(page, 4);
     page.region("Comparison").wait();
-    next(&visit, 5);
+    go_on_to(page, 5);
     page.region("Quorum").wait_text("A read can be stale");
     page.slider("R").press(keys::RIGHT);
     page.region("Quorum").wait_text("The read is fresh");
     page.button("Lessons").click();
-    page.get("link", "Continue: Read repair").wait();
+    page.get("link", "Continue: Latency").wait();
     page.button("Reset progress").click();
-    page.get("link", "Start: Consistent hashing").wait();
+    page.get("link", "Start: Scaling out").wait();
     visit.reload_at("#lessons");
-    assert_eq!(cards(&visit)[3], "Quorums 5 steps");
+    assert_eq!(cards(&visit)[4], "Quorums 5 steps");
     page.assert_no_errors();
 }
 
@@ -60,13 +86,13 @@ fn the_course_works_where_storage_is_refused() {
     let visit = Visit::to("#lessons");
     let page = &visit.page;
     page.execute("Object.defineProperty(window, 'localStorage', { get() { throw new DOMException('no', 'SecurityError'); } })", &[]);
-    page.get("link", "Start: Consistent hashing").click();
-    next(&visit, 1);
+    page.get("link", "Start: Scaling out").click();
+    page.region("Lesson").wait_text("step 1 of");
     page.button("Lessons").click();
-    assert_eq!(cards(&visit)[0], "Consistent hashing step 1 of 4");
+    assert_eq!(cards(&visit)[0], "Scaling out step 1 of 5");
     page.get("main", "Lessons").wait_text("a reload forgets it");
     page.button("Reset progress").click();
-    page.get("link", "Start: Consistent hashing").wait();
+    page.get("link", "Start: Scaling out").wait();
     page.assert_no_errors();
 }
 
@@ -74,7 +100,7 @@ fn the_course_works_where_storage_is_refused() {
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn an_open_index_shows_progress_from_another_tab() {
     let visit = Visit::to("#lessons");
-    assert!(cards(&visit)[0].ends_with("4 steps"));
+    assert!(cards(&visit)[1].ends_with("4 steps"));
     // A frame of the same origin shares the storage, as another tab does.
     let frame = "const frame = document.createElement('iframe'); frame.src = location.pathname + '#s=hash-ring&stage=story&stop=2';
         document.body.append(frame);";
@@ -98,4 +124,17 @@ fn choices_keep_their_size_after_an_answer() {
     choice.click();
     visit.page.region("Lesson").wait_text("1 + 2 + 2 + 2");
     assert_eq!(widths(), before);
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn progress_that_an_earlier_release_stored_counts_in_the_index_and_in_the_list() {
+    let visit = Visit::to("#lessons");
+    visit.page.execute("localStorage.setItem('ringside-progress', 'gossip done\\nhash-ring 3\\n')", &[]);
+    visit.reload_at("#lessons");
+    assert_eq!([&cards(&visit)[1], &cards(&visit)[11]], ["Consistent hashing step 3 of 4", "Gossip ✓ done"]);
+    visit.page.get("link", "Continue: Consistent hashing").click();
+    visit.page.region("Lesson").wait_text("step 3 of 4");
+    let done = "return [...document.querySelectorAll('#app .lesson-list .done')].map((it) => it.textContent)";
+    assert_eq!(visit.page.execute(done, &[]), serde_json::json!(["Gossip"]));
 }

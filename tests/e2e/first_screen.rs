@@ -47,7 +47,7 @@ fn the_first_screen_says_what_it_is_and_goes_on_by_itself_unless_motion_is_reduc
             ("slider", "N"),
             ("slider", "R"),
             ("slider", "W"),
-            ("list", "Topics"),
+            ("list", "Lessons"),
             ("region", "Ring"),
             ("region", "Narration"),
         ] {

@@ -1,5 +1,6 @@
 //! Back and Forward between the areas of the page, and the keys that work in all of them.
 
+use super::course::go_on_to;
 use super::visit::{Visit, text};
 use ringside_tests::browser::keys;
 
@@ -53,13 +54,13 @@ fn a_lesson_and_the_playground_both_keep_their_place() {
     let crashed = visit.ask("Crash C");
     page.execute("location.hash = '#s=quorum-overlap&stage=story'", &[]);
     page.get("list", "Steps").wait();
-    let taught = visit.move_by("Next");
+    go_on_to(page, 2);
     page.back();
     page.button("Node C, down").wait();
     assert_eq!(visit.moment().event, crashed.event);
     page.execute("history.forward()", &[]);
     page.get("list", "Steps").wait();
-    assert_eq!(visit.moment().event, taught.event);
+    page.region("Lesson").wait_text("step 2 of 5");
     page.button("Playground").click();
     page.button("Node C, down").wait();
     assert_eq!(visit.moment().event, crashed.event);

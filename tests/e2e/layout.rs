@@ -1,5 +1,6 @@
 //! The picture stays in its place, and nothing covers it or a control.
 
+use super::course::go_on_to;
 use super::visit::{Visit, assert_in_sight, native};
 use ringside_tests::browser::{Browser, LAPTOP, PHONE, keys};
 use ringside_tests::own_cluster;
@@ -87,8 +88,7 @@ fn taps_in_lesson_one_do_not_move_the_ring() {
     let page = &visit.page;
     let before = place(page);
     for step in 1..=3 {
-        page.button("Next").click();
-        page.region("Lesson").wait_text(&format!("step {step} of "));
+        go_on_to(page, step);
         assert_eq!(place(page), before, "step {step}");
     }
     let other = page.button("Node B, up").bounds();
@@ -120,13 +120,11 @@ fn captions_cover_no_controls_in_lessons_four_and_five() {
         visit.reload_at(&format!("#s={name}&stage=story"));
         for (step, stop) in (1..).zip(&native(name).scenario().lesson.as_ref().expect("it is a lesson").stops)
         {
-            page.button("Next").click();
-            panel.wait_text(&format!("step {step} of "));
+            go_on_to(page, step);
             all_in_sight();
             if stop.task.is_some() {
-                // Between two stops the caption narrates.
-                visit.move_by("Step forward");
-                assert_in_sight(&page.region("Narration"));
+                // The result of a task adds to the panel.
+                page.button("Next").click();
                 all_in_sight();
             }
         }

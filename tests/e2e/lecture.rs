@@ -1,6 +1,6 @@
 //! Lecture mode: ring and narration alone, driven by a presenter's remote control.
 
-use super::lessons_on_a_phone::NAMES;
+use super::course::NAMES;
 use super::visit::{Visit, text};
 use ringside_tests::browser::hand::{Hand, between, middle};
 use ringside_tests::browser::{Browser, keys};
@@ -137,7 +137,7 @@ fn a_drag_and_a_click_hit_their_places_on_the_enlarged_stage() {
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn a_lecture_says_where_it_ends_and_goes_back_one_step_from_there() {
-    for fragment in ["", "#s=sloppy-quorum&stage=story", "#topic=quorum-overlap"] {
+    for fragment in ["", "#s=sloppy-quorum&stage=story", "#topic=latency"] {
         let visit = Visit::to(fragment);
         let page = &visit.page;
         page.button("More").click();

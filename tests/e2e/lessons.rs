@@ -43,7 +43,7 @@ fn lessons_of_every_kind() -> impl Iterator<Item = (&'static str, ScenarioFile, 
 pub(crate) fn tab_to(visit: &Visit, name: &str) {
     /// The side of the focus on which the button with that text lies: -1, 1, or 0 for neither.
     const SIDE: &str =
-        "const buttons = [...document.querySelectorAll('.lesson button:not([aria-label])')], focus = document.activeElement;
+        "const buttons = [...document.querySelectorAll(':is(.lesson, .transport) button:not([aria-label])')], focus = document.activeElement;
         const button = buttons.find((button) => button.textContent.trim() === arguments[0]);
         if (!button || button === focus) return 0;
         return focus.compareDocumentPosition(button) & Node.DOCUMENT_POSITION_PRECEDING ? -1 : 1;";
@@ -82,7 +82,7 @@ fn every_kind_of_stop_can_be_walked_by_keyboard_alone() {
                 }
             }
             panel.wait_text(&format!("step {} of {count}", number + 1));
-            panel.wait_text(&stop.name);
+            page.status().wait_text(&plain(&stop.say));
             page.status().wait_text(&format!("Step {} of {count}: {}", number + 1, stop.name));
             if let Some(question) = &stop.question {
                 let answer = &question.choices[question.answer as usize - 1];
@@ -97,14 +97,21 @@ fn every_kind_of_stop_can_be_walked_by_keyboard_alone() {
                 page.status().wait_text("Right.");
             }
             if stop.task.is_some() {
-                tab_to(&visit, "Do it for me");
+                tab_to(&visit, "Next");
                 page.press(keys::ENTER);
                 page.next_frame();
             }
         }
+        if !scenario.takeaways().is_empty() {
+            page.press(keys::PAGE_DOWN);
+        }
         for takeaway in scenario.takeaways() {
             panel.wait_text(&plain(takeaway));
         }
+        assert_eq!(page.accessibility_violations(), Vec::<String>::new(), "{name}");
+        assert_eq!(page.all("status").count(), 1, "{name}");
+        // Only the workbench has a timeline.
+        page.button("Workbench").click();
         page.slider("Timeline").press(keys::END);
         visit.wait_moment("the end of the run", |now| now.event == now.of);
         let (walked, run) = walk(&scenario);
@@ -115,8 +122,6 @@ fn every_kind_of_stop_can_be_walked_by_keyboard_alone() {
             assert_ne!(walked.done, Some(false), "{name}, {}: {}", stop.name, walked.why);
             panel.get("button", &step_name(&lesson, number, stop, walked.done == Some(true))).wait();
         }
-        assert_eq!(page.accessibility_violations(), Vec::<String>::new(), "{name}");
-        assert_eq!(page.all("status").count(), 1, "{name}");
         page.assert_no_errors();
     }
 }

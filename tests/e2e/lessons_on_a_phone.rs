@@ -1,26 +1,14 @@
 //! The course on a small phone. A finger taps by coordinates, since the driver's click would scroll to what a student cannot see.
 
-use super::course::{TITLES, cards};
+use super::course::{NAMES, TITLES, cards};
 use super::visit::{Visit, native};
 use ringside_sim::lesson::{Question, Way};
 use ringside_tests::browser::hand::{Hand, Place};
 use ringside_tests::browser::{Browser, keys};
 use serde_json::json;
 
-pub(super) const NAMES: [&str; 10] = [
-    "hash-ring",
-    "load-balance",
-    "write-path",
-    "quorum-overlap",
-    "read-path",
-    "sloppy-quorum",
-    "cap",
-    "vector-clocks",
-    "merkle-repair",
-    "gossip",
-];
 const PICTURE: &str = ".ring > .stage";
-const NEXT: &str = ".lesson [data-leads-on]";
+const NEXT: &str = ".transport [data-leads-on]";
 
 /// The middle of each element with a selector, or `null` for one that is cut or covered.
 const MIDDLES: &str = "return [...document.querySelectorAll(arguments[0])].map((it) => {
@@ -31,7 +19,7 @@ const MIDDLES: &str = "return [...document.querySelectorAll(arguments[0])].map((
     });";
 
 /// The settings and percentages in the lesson's text that a line break splits.
-const SPLIT: &str = "const walker = document.createTreeWalker(document.querySelector('.lesson-body'), NodeFilter.SHOW_TEXT), split = [];
+const SPLIT: &str = "const walker = document.createTreeWalker(document.querySelector('main'), NodeFilter.SHOW_TEXT), split = [];
     while (walker.nextNode()) for (const { 0: text, index } of walker.currentNode.data.matchAll(/[NRW] = \\d|\\d %/g)) {
       const range = new Range();
       range.setStart(walker.currentNode, index);
@@ -72,10 +60,8 @@ impl Student<'_> {
 
     fn reads_step(&self, step: usize, count: usize) {
         self.page.region("Lesson").wait_text(&format!("step {step} of {count}"));
-        let top = format!("Math.abs(document.querySelector('{PICTURE}').getBoundingClientRect().top) < 1");
-        self.page.wait_until(&format!("{}: the picture is at the top", self.place), &top);
         self.sees(PICTURE);
-        self.sees(".lesson-told > p");
+        self.sees(".narration");
         assert_eq!(self.page.execute(SPLIT, &[]), json!([]), "{}", self.place);
     }
 
@@ -132,17 +118,19 @@ fn a_student_sees_each_text_first_answer_and_feedback_of_the_course() {
     assert!(cards(&visit).iter().zip(TITLES).all(|(card, title)| card.starts_with(title)));
     page.wait_until("the first still is there", "document.querySelector('.essentials img').naturalWidth > 0");
     assert_eq!(page.accessibility_violations(), Vec::<String>::new());
-    page.get("link", "Start: Consistent hashing").press(keys::ENTER);
+    page.get("link", "Start: Scaling out").press(keys::ENTER);
     page.wait_until("the heading has the focus", "document.activeElement.matches('.lesson h2')");
     for (number, (name, title)) in (1..).zip(NAMES.into_iter().zip(TITLES)) {
         let panel = page.region("Lesson");
-        panel.wait_text(&format!("Lesson {number} of 10"));
+        panel.wait_text(&format!("Lesson {number} of 12"));
         panel.get("heading", title).wait();
         let run = native(name);
         let stops = &run.scenario().lesson.as_ref().expect("it is a lesson").stops;
         let mut student = Student { page, place: title.to_owned() };
         for (step, stop) in (1..).zip(stops) {
-            student.taps(NEXT);
+            if step > 1 {
+                student.taps(NEXT);
+            }
             student.place = format!("{title}, step {step}");
             student.reads_step(step, stops.len());
             if let Some(question) = &stop.question {
@@ -158,10 +146,11 @@ fn a_student_sees_each_text_first_answer_and_feedback_of_the_course() {
                 }
                 None => {}
             }
-            student.sees(".lesson-place");
+            student.sees(".transport .lesson-place");
         }
-        panel.get("heading", "To remember").wait();
-        page.button(if number < 10 { "Next lesson" } else { "Design challenges" }).wait();
+        student.taps(NEXT);
+        student.sees(".takeaways h3");
+        page.button(if number < 12 { "Next lesson" } else { "Design challenges" }).wait();
         student.taps(NEXT);
     }
     page.region("Challenge").get("heading", "A shopping cart").wait();
@@ -182,20 +171,6 @@ fn back_shows_an_answered_step_from_its_top() {
     student.taps(NEXT);
     student.reads_step(3, 6);
     assert_eq!(page.accessibility_violations(), Vec::<String>::new());
-    student.taps(".lesson-ways > button:first-of-type");
+    student.taps(".transport > [aria-label=Back]");
     student.reads_step(2, 6);
-}
-
-#[test]
-#[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn between_two_steps_the_caption_and_the_transport_are_in_view() {
-    let visit = Visit::to("#s=write-path&stage=story&stop=2");
-    let page = &visit.page;
-    Hand::Finger.prepare(page);
-    let student = Student { page, place: "Replication".to_owned() };
-    student.taps(".choice:first-child");
-    visit.move_by("Step forward");
-    for part in [PICTURE, ".narration", ".transport > .buttons", NEXT] {
-        student.sees(part);
-    }
 }

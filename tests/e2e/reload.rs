@@ -58,9 +58,8 @@ fn a_lesson_goes_on_with_its_answers_and_steps() {
     page.status().wait_text("There is a question");
     page.execute("document.querySelector('.lesson .choice').click()", &[]);
     page.wait_until("it is answered", "document.querySelector('.lesson .choice[aria-pressed=true]')");
-    let (text, there) = (lesson.text(), visit.moment());
+    let text = lesson.text();
     page.reload();
-    visit.wait_moment("the same step", |now| *now == there);
     lesson.wait_text("step 2 of");
     assert_eq!(lesson.text(), text);
     page.assert_no_errors();

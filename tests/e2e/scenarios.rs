@@ -81,7 +81,10 @@ fn every_scenario_opens_from_the_list() {
     let list = page.combobox("Scenario");
     let listed = list.eval("return [...this.options].map((option) => option.value)");
     let listed: Vec<&str> = listed.as_array().unwrap().iter().filter_map(|name| name.as_str()).collect();
-    assert!(listed.len() > 30 && listed.contains(&"gossip") && !listed.contains(&"playground"), "{listed:?}");
+    assert!(
+        listed.len() > 30 && listed.contains(&"gossip-spreads") && !listed.contains(&"playground"),
+        "{listed:?}"
+    );
     // Each from the middle of the one before: nothing of it may be left.
     for name in listed {
         let recording = native(name);

@@ -100,12 +100,16 @@ fn the_sentence_is_seen_whole() {
           }
           return cut;
         })().then(done, (error) => done(String(error)));";
-    for stage in ["", "&stage=story"] {
-        visit.reload_at(&format!("#s=late-clock{stage}"));
+    for fragment in ["#s=late-clock", "#s=late-clock-dotted&stage=story"] {
+        visit.reload_at(fragment);
         for (width, height) in [(1024, 768), LAPTOP] {
             page.resize(width, height);
             let last = visit.to_end().of;
-            assert_eq!(page.execute_async(cut_off, &[json!(last)]), json!([]), "{width} × {height}{stage}");
+            assert_eq!(
+                page.execute_async(cut_off, &[json!(last)]),
+                json!([]),
+                "{width} × {height}, {fragment}"
+            );
         }
     }
     page.assert_no_errors();
@@ -158,7 +162,7 @@ fn a_phone_shows_one_panel_at_a_time_and_unfolds_the_rest_of_its_controls() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn sideways_a_topics_comparison_takes_the_whole_width_below_its_caption() {
+fn sideways_a_lessons_comparison_takes_the_whole_width_below_its_caption() {
     let visit = Visit::to("#topic=quorum-overlap&stop=3");
     let page = &visit.page;
     for (width, height) in [(844, 340), (683, 320)] {

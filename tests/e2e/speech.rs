@@ -33,19 +33,15 @@ fn the_texts_of_a_lesson_and_the_outcome_of_a_put_are_each_announced_once() {
     };
     page.button("Next").click();
     let first = heard(page, "Step 1 of");
-    assert!(
-        first.ends_with(&format!("{} {}", shown(".lesson-told p"), shown("#lesson-question"))),
-        "{first}"
-    );
+    for part in [".narration .sentence", "#lesson-question"] {
+        assert_eq!(first.matches(&shown(part)).count(), 1, "{first}");
+    }
     page.button(&shown(".choice")).click();
     let because = shown(".lesson-because");
     assert_eq!(heard(page, &because), because);
     page.button("Next").click();
     let second = heard(page, "Your turn:");
-    assert!(
-        second.contains(&shown(".lesson-told p")) && !second.contains(&shown(".narration .sentence")),
-        "{second}"
-    );
+    assert_eq!(second.matches(&shown(".narration .sentence")).count(), 1, "{second}");
     page.button("Node B, up").press(keys::ENTER);
     assert_eq!(heard(page, "Not quite"), "Selected: B. Not quite: select again.");
 

@@ -1,5 +1,6 @@
 //! Switching between a lesson and the workbench keeps the run.
 
+use super::course::go_on_to;
 use super::visit::Visit;
 use ringside_tests::browser::{LAPTOP, PHONE};
 
@@ -15,8 +16,7 @@ fn a_story_has_less_on_the_page_and_the_same_run() {
     for name in ["Inspector", "Space-time diagram", "Event log"] {
         assert!(!page.region(name).exists(), "{name} is left out");
     }
-    visit.scrub(20);
-    let there = visit.wait_moment("scrubbed", |now| now.event == 20);
+    go_on_to(page, 2);
     assert_eq!(page.accessibility_violations(), Vec::<String>::new());
     page.resize_to(PHONE);
     page.next_frame();
@@ -27,7 +27,7 @@ fn a_story_has_less_on_the_page_and_the_same_run() {
     for name in ["Inspector", "Space-time diagram", "Event log"] {
         page.region(name).wait();
     }
-    assert_eq!(visit.moment(), there, "the same run, at the same moment");
+    page.region("Lesson").wait_text("step 2 of 5");
     visit.to_end();
     assert_eq!(visit.verdict("linearizable"), "violated");
     // The URL records the mode, so a reload shows the same page.
@@ -37,6 +37,6 @@ fn a_story_has_less_on_the_page_and_the_same_run() {
     page.region("Inspector").wait_gone();
     assert!(page.url().contains("stage=story"), "{}", page.url());
     page.button("Playground").click();
-    page.get("list", "Topics").wait();
+    page.get("list", "Lessons").wait();
     page.assert_no_errors();
 }

@@ -1,10 +1,10 @@
 //! The task of every lesson can be done with the controls that its step shows.
 
+use super::course::go_on_to;
 use super::lessons::lessons;
 use super::visit::Visit;
 use ringside_sim::Act;
 use ringside_sim::lesson::{Deed, Way};
-use ringside_tests::browser::keys;
 
 /// The settings that tasks ask for, in order: lesson, role, name and value.
 const SETTINGS: &[[&str; 4]] = &[
@@ -54,12 +54,7 @@ fn every_task_can_be_done_with_its_own_controls() {
         let mut settings = SETTINGS.iter().filter(|setting| setting[0] == name);
         visit.reload_at(&format!("#s={name}&stage=story"));
         for (step, stop) in (1..).zip(&lesson.stops) {
-            let place = format!("step {step} of ");
-            // A task may have played up to this step.
-            if !panel.text().contains(&place) {
-                page.press(keys::PAGE_DOWN);
-                panel.wait_text(&place);
-            }
+            go_on_to(page, step);
             match stop.task.as_ref().map(|task| &task.way) {
                 Some(Way::Deeds(deeds)) => perform(&visit, deeds, &mut settings),
                 Some(Way::Select(nodes)) => {
@@ -72,6 +67,7 @@ fn every_task_can_be_done_with_its_own_controls() {
                 None => {}
             }
         }
+        page.button("Workbench").click();
         visit.to_end();
         page.wait_until(
             "checked",
@@ -91,13 +87,13 @@ fn a_wrong_setting_is_called_wrong_and_the_picture_has_no_buttons_that_leave_the
     let visit = Visit::to("#s=near-or-everywhere&stage=story");
     let page = &visit.page;
     let panel = page.region("Lesson");
-    (0..2).for_each(|_| page.press(keys::PAGE_DOWN));
+    go_on_to(page, 2);
     for (level, response) in [("3", "Not quite: the get returned “milk”"), ("all", "Bob got the oat milk.")]
     {
         panel.get("combobox", "W, puts wait for").choose(level);
         page.button("Next").click();
         panel.wait_text(response);
-        panel.get("button", "Back").click();
+        page.button("Back").click();
     }
     assert!(!page.get("group", "Datacenters, racks and clients").exists());
     page.assert_no_errors();

@@ -30,8 +30,8 @@ const ACTIONS: [&str; 10] = [
     "press('.places button:nth-of-type(1)')",
 ];
 
-/// Likewise in a topic, up to its slider and back to the playground.
-const IN_A_TOPIC: [&str; 4] =
+/// Likewise in a lesson, up to its slider and back to the playground.
+const IN_A_LESSON: [&str; 4] =
     ["press('.next-step')", "slide('R', 2)", "press('.transport .minor')", "press('.home')"];
 
 const HANDS: &str = "const press = (selector) => document.querySelector(selector).click();
@@ -41,7 +41,7 @@ const HANDS: &str = "const press = (selector) => document.querySelector(selector
     };";
 
 /// The texts that follow the run, in upper case.
-const TEXTS: &str = "return [...document.querySelectorAll('.header, .sentence, .side, .log')]
+const TEXTS: &str = "return [...document.querySelectorAll('.header, .sentence, .side, .lesson, .log')]
     .map((part) => part.textContent.toUpperCase()).join('\\n')";
 
 #[test]
@@ -50,7 +50,7 @@ fn a_translated_page_says_what_the_original_says() {
     let own = ringside_tests::own_cluster();
     let manners = ["replace", "insert", "rebuild", "inPlace"].map(|manner| (manner, &*own, &ACTIONS[..]));
     for (manner, start, actions) in
-        manners.into_iter().chain([("replace", "#topic=cap&stop=3", &IN_A_TOPIC[..])])
+        manners.into_iter().chain([("replace", "#topic=cap&stop=3", &IN_A_LESSON[..])])
     {
         let (original, translated) = (Visit::to(start), Visit::to(start));
         for action in actions {
@@ -112,10 +112,11 @@ fn an_authors_texts_have_their_language() {
     page.region("Lesson").wait_text("Darum.");
     let german = "return [...document.querySelectorAll(arguments[0] + ' [lang=de]')].map((it) => it.textContent).join('')";
     let lesson = text(&page.execute(german, &[json!(".lesson")]));
-    for own in ["Ein Titel", "Anfang", "Wirklich?", "Nein", "Darum."] {
+    for own in ["Ein Titel", "Wirklich?", "Nein", "Darum."] {
         assert!(lesson.contains(own), "{own}: {lesson}");
     }
-    assert!(!lesson.contains("Back"), "{lesson}");
+    assert!(!lesson.contains("Your cluster"), "{lesson}");
+    assert_eq!(page.execute(german, &[json!(".sentence")]), "Anfang");
     let story = link("step = [{ at = '1ms', crash = 'A', say = 'Größer **geschrieben**.' }]");
     visit.reload_at(&format!("{story}&stage=story&at=1ms"));
     page.status().wait_text("geschrieben");

@@ -131,7 +131,7 @@ fn on_a_phone_the_word_legend_is_clear_of_the_picture() {
         word.selectNodeContents(this);
         const [own, stage] = [word, document.querySelector('.stage')].map((it) => it.getBoundingClientRect());
         return own.top >= stage.bottom || own.bottom <= stage.top";
-    for fragment in ["", "#s=sandbox", "#s=write-path&stage=story"] {
+    for fragment in ["", "#s=sandbox", "#s=design-cart"] {
         let visit = Visit::to(fragment);
         visit.page.resize_to(PHONE);
         visit.page.next_frame();

@@ -1,7 +1,7 @@
 // Finds the faults of the page's layout in the current window, for windows.rs.
 
 const PARTS = `.header, .tabs, .follow, .narration, .ring > .stage, .ring-panel, .trail, .trade-offs, .stage-bar,
-  .moves, .request, .quorum, .meaning, .topics, .topic-head, .requirements, .design, .challenge-ways, .transport`;
+  .moves, .request, .quorum, .meaning, .lesson-list, .lesson-head, .lesson-body, .requirements, .design, .challenge-ways, .transport`;
 const CONTROLS = "button, input, select, summary, a[href]";
 /** What a wide playground shows without any scrolling. */
 const TOGETHER = ".ring > .stage, .ring-panel, .narration, .stage-bar button, .what-if > .buttons, .request button, .quorum input, .transport";

@@ -57,7 +57,7 @@ fn nothing_is_covered_overlaps_or_scrolls_sideways_in_any_window() {
     all.extend(faults(page, "a slider"));
     page.open_raw(&visit.site.url("#topic=quorum-overlap&stop=9"));
     page.get("group", "Your turn").wait();
-    all.extend(faults(page, "a topic"));
+    all.extend(faults(page, "a lesson"));
     page.open_raw(&visit.site.url("#s=design-cart"));
     page.button("It cannot be done").click();
     all.extend(faults(page, "a challenge"));
@@ -85,7 +85,7 @@ fn the_sliders_are_in_view_with_the_caption_that_asks_for_them() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn on_a_phone_the_focus_follows_the_visible_order_and_a_link_leads_to_the_topics() {
+fn on_a_phone_the_focus_follows_the_visible_order() {
     // The controls that lie wholly above the one before them in the document, which is the order of the focus.
     let backwards = "scrollTo(0, document.documentElement.scrollHeight);
         const all = [...document.querySelectorAll('button, input, select, summary, a, .narration, .ring')].filter((it) => it.checkVisibility());
@@ -93,12 +93,12 @@ fn on_a_phone_the_focus_follows_the_visible_order_and_a_link_leads_to_the_topics
     let visit = Visit::to("");
     let page = &visit.page;
     page.resize_to(PHONE);
-    assert_in_sight(&page.get("link", "Topics"));
-    page.get("link", "Topics").click();
-    assert_in_sight(&page.get("link", "Gossip"));
+    assert_in_sight(&page.button("Lessons"));
     assert_eq!(page.execute(backwards, &[]), json!([]));
-    page.press(&[keys::TAB, keys::ENTER].concat());
-    assert_in_sight(&page.region("Topic"));
+    page.get("link", "Start here").press(keys::ENTER);
+    page.region("Lesson").wait_text("step 1 of");
+    page.next_frame();
+    assert_in_sight(&page.region("Narration"));
     assert_eq!(page.execute(backwards, &[]), json!([]));
     for (fragment, button) in
         [("#s=design-cart", "Show a solution"), ("#s=cap&stage=story", "Back"), ("#s=sandbox", "Delete")]

@@ -34,8 +34,8 @@ fn every_step_of_every_lesson() {
         };
         take(0, "");
         for (step, stop) in (1..).zip(&lesson.stops) {
-            panel.get("button", "Next").click();
-            panel.wait_text(&stop.name);
+            page.button("Next").click();
+            panel.wait_text(&format!("step {step} of"));
             take(step, "");
             if let Some(question) = &stop.question {
                 panel.get("button", &question.choices[question.answer as usize - 1]).click();
@@ -43,7 +43,7 @@ fn every_step_of_every_lesson() {
                 take(step, "-answered");
             }
             if stop.task.is_some() {
-                panel.get("button", "Do it for me").click();
+                page.button("Next").click();
                 page.next_frame();
                 take(step, "-done");
             }
@@ -52,13 +52,10 @@ fn every_step_of_every_lesson() {
         page.open_raw("about:blank");
         page.open(&site.url(&format!("#s={name}&stage=story")));
         for number in 0..lesson.stops.len() {
-            let next = panel.get("button", "Next");
-            // A stop that waits for the task's request is never reached.
-            if next.exists() {
-                next.click();
-                if number > first_task {
-                    take(number + 1, "-skipped");
-                }
+            // Next would do the task.
+            panel.eval(&format!("this.querySelectorAll('.lesson-steps button')[{number}].click()"));
+            if number > first_task {
+                take(number + 1, "-skipped");
             }
         }
     }

@@ -77,8 +77,8 @@ fn stage() -> Vec<View> {
             "#s=five-nodes",
             vec![Act::Press("Run traffic"), Act::Wait("Requests succeed")],
         ),
-        named("topic", "#topic=read-path&stop=3", vec![]),
-        named("topic-to-try", "#topic=hash-ring&stop=9", vec![]),
+        named("lesson", "#topic=read-path&stop=3", vec![]),
+        named("lesson-to-try", "#topic=hash-ring&stop=9", vec![]),
         named("stage-sequence", "#s=five-nodes&view=spacetime", vec![]),
         named("stage-members", "#s=five-nodes&view=members", vec![]),
         named("stage-charts", "#s=five-nodes&view=charts", vec![]),
@@ -219,9 +219,9 @@ fn stories() -> Vec<View> {
     vec![
         named("story-index", "", vec![Act::Press("Lessons")]),
         story("story-told", "hinted-handoff", steps(1)),
-        story("story-further", "hinted-handoff", steps(3)),
+        story("story-further", "hinted-handoff", steps(4)),
         story("story-where", "consistent-hashing", steps(1)),
-        story("story-act", "both-sides-say-ok", steps(2)),
+        story("story-act", "both-sides-say-ok", steps(3)),
         story("story-messages", "read-repair", steps(2)),
         named("lesson-explore", "#s=siblings", steps(2)),
     ]

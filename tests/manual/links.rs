@@ -20,7 +20,7 @@ fn leads_somewhere(page: &Path, target: &str) -> bool {
     let (path, fragment) = target.split_once('#').unwrap_or((target, ""));
     let file = if path.is_empty() { page.to_owned() } else { page.with_file_name(path) };
     let has_element = || read(&file).contains(&format!(" id=\"{fragment}\""));
-    // A fragment of the page names its lessons, or one of the topics that it lists.
+    // A fragment of the page names its lessons, or one of the lessons that it lists.
     let is_route = || {
         path.ends_with("../index.html")
             && (fragment == "lessons" || read(&file).contains(&format!(" href=\"#{fragment}\"")))

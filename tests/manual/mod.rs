@@ -83,12 +83,14 @@ fn the_article_works_at_both_widths_and_in_both_themes() {
 }
 
 #[test]
-fn each_section_of_the_article_with_a_figure_ends_with_a_link_to_its_topic() {
+fn each_section_of_the_article_with_a_figure_ends_with_a_link_to_its_lesson() {
     let article = read(&root().join("docs/how-it-works.md"));
     let sections =
         article.split("\n## ").filter_map(|section| Some((section, section.split_once(" scenario=\"")?.1)));
     let ends_with_link = |(section, rest): (&str, &str)| {
-        section.trim_end().ends_with(&format!("(../index.html#topic={})", rest.split('"').next().unwrap()))
+        // The figure of gossip is from an earlier edition of its lesson.
+        let name = rest.split('"').next().unwrap().replace("gossip", "gossip-spreads");
+        section.trim_end().ends_with(&format!("(../index.html#topic={name})"))
     };
     assert_eq!(sections.map(ends_with_link).collect::<Vec<_>>(), [true; 10]);
 }

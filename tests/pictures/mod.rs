@@ -46,6 +46,7 @@ mod kept;
 mod kinds;
 mod known;
 mod layout;
+mod lessons;
 mod losses;
 mod merges;
 mod motion;
@@ -63,7 +64,6 @@ mod spellings;
 mod statement;
 mod states;
 mod story;
-mod topics;
 mod traffic;
 mod trees;
 mod tuned;
@@ -404,7 +404,7 @@ fn verdict(sentence: &str, subject: &Subject<'_>) -> Option<(&'static str, bool)
         .chain(waits::DURATIONS)
         .chain(all_rules())
         .chain(balance::RULES.into_iter().flatten())
-        .chain(topics::RULES)
+        .chain(lessons::RULES)
         .chain(sites::RULES);
     rules
         .find_map(|(pattern, rule)| Some((*pattern, rule(subject, &parts(pattern, sentence)?) == Some(true))))

@@ -67,6 +67,7 @@ pub(crate) fn draw(tuner: &Tuner, knob: Knob, dice: &mut Dice) -> Pick {
                 dice.pick(&tuner.design(none).expect("it has no choices").options(tunable, file.setup()));
             Pick::Setting(tunable, choice.to_string())
         }
+        Knob::Nodes => Pick::Nodes(dice.pick(&tuner.node_counts())),
         Knob::Vnodes => Pick::Vnodes(dice.pick(&tuner.doublings())),
         Knob::Keys => Pick::Key(tuner.keys(none)[0].0.clone(), position()),
         Knob::Tokens => Pick::Token(tuner.tokens(none)[0].0, position()),

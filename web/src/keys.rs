@@ -80,7 +80,11 @@ fn act(page: &Page, key: &str, shift: bool) -> bool {
     if !page.ui.letters && key.chars().count() == 1 && key != " " {
         return false;
     }
-    match key.to_ascii_lowercase().as_str() {
+    let key = &key.to_ascii_lowercase();
+    if page.mode() == Mode::Lesson && !matches!(key.as_str(), "?" | "escape") {
+        return act_in_lesson(page, key);
+    }
+    match key.as_str() {
         " " => page.play_or_pause(),
         "arrowright" => page.step(true, shift),
         "arrowleft" => page.step(false, shift),
@@ -97,13 +101,28 @@ fn act(page: &Page, key: &str, shift: bool) -> bool {
             page.send(Intent::Touch(None));
             page.dispatch(UiAction::Clear);
         }
-        "w" | "r" => shortcuts::ask_by_key(page, &key.to_ascii_lowercase()),
+        "w" | "r" => shortcuts::ask_by_key(page, key),
         "k" => match page.ui.selection.node {
             Some(node) => shortcuts::crash_or_restart(page, node),
             None => page.say("Select a node first: K crashes or restarts it."),
         },
         "b" => page.send(Action::CopyBranch),
-        "d" | "h" => to_message(page, key.eq_ignore_ascii_case("d")),
+        "d" | "h" => to_message(page, key == "d"),
+        _ => return false,
+    }
+    true
+}
+
+/// A lesson goes from stop to stop, and only its tasks change its run.
+fn act_in_lesson(page: &Page, key: &str) -> bool {
+    let stops = page.session().lesson().map_or(1, |lesson| lesson.stops.len());
+    let is_playing = page.session().playing();
+    match key {
+        " " if is_playing => page.send(Seek::Pause),
+        " " | "arrowright" => page.send(Intent::NextInLesson),
+        "arrowleft" => page.send(Seek::PreviousStop),
+        "home" => page.send(Seek::Stop(0)),
+        "end" => page.send(Seek::Stop(stops - 1)),
         _ => return false,
     }
     true

@@ -3,30 +3,21 @@
 use ringside_sim::ScenarioFile;
 use ringside_sim::scenario::{self, PLAYGROUND};
 
-/// The essential lessons in order: the name of each scenario, and its label in the topic list of the landing page.
-pub(crate) const TOPICS: [(&str, &str); 10] = [
-    ("hash-ring", "Consistent hashing"),
-    ("load-balance", "Virtual nodes"),
-    ("write-path", "Replication"),
-    (QUORUMS, "Quorums"),
-    ("read-path", "Read repair"),
-    ("sloppy-quorum", "Hinted handoff"),
-    ("cap", "CAP"),
-    ("vector-clocks", "Vector clocks"),
-    ("merkle-repair", "Merkle trees"),
-    ("gossip", "Gossip"),
+/// The essential lessons, in order.
+pub(crate) const ESSENTIALS: [&str; 12] = [
+    "scaling-out",
+    "hash-ring",
+    "load-balance",
+    "write-path",
+    QUORUMS,
+    "latency",
+    "read-path",
+    "sloppy-quorum",
+    "cap",
+    "vector-clocks",
+    "merkle-repair",
+    "gossip-spreads",
 ];
-
-/// The scenarios of [`TOPICS`].
-pub(crate) const ESSENTIALS: [&str; TOPICS.len()] = {
-    let mut names = [""; TOPICS.len()];
-    let mut at = 0;
-    while at < names.len() {
-        names[at] = TOPICS[at].0;
-        at += 1;
-    }
-    names
-};
 
 /// The design challenges, which follow the essentials.
 pub(crate) const CHALLENGES: [&str; 4] =
@@ -59,7 +50,8 @@ pub(crate) const DEEPER: [(&str, &[&str]); 4] = [
 ];
 
 /// Lessons that were rewritten under a new name. Progress in the old one counts for the new one.
-pub(crate) const REWRITTEN: [(&str, &str); 5] = [
+pub(crate) const REWRITTEN: [(&str, &str); 6] = [
+    ("gossip", "gossip-spreads"),
     ("who-says-it-is-down", "one-way-links"),
     ("siblings-explode", "sibling-explosion"),
     ("truncated-clock-zombie", "vector-truncation"),
@@ -103,13 +95,23 @@ pub(crate) fn stops(name: &str) -> usize {
 }
 
 /// The successor of a superseded scenario; any other name is returned unchanged.
-fn current(name: &str) -> &str {
+pub(crate) fn current(name: &str) -> &str {
     SUPERSEDED.iter().chain(&REWRITTEN).find(|(old, _)| *old == name).map_or(name, |(_, new)| new)
 }
 
 /// The lessons of the index, in order.
 pub(crate) fn lessons() -> impl Iterator<Item = &'static str> {
     ESSENTIALS.into_iter().chain(DEEPER.iter().flat_map(|(_, names)| names.iter().copied()))
+}
+
+/// The step with which a lesson opens. The first stop of an essential one stands alone; any other lesson needs its introduction.
+pub(crate) fn first_step(name: &str) -> usize {
+    usize::from(ESSENTIALS.contains(&current(name)))
+}
+
+/// The subject and the lessons of the deeper group that has this lesson.
+pub(crate) fn deeper_group(name: &str) -> Option<(&'static str, &'static [&'static str])> {
+    DEEPER.into_iter().find(|(_, names)| names.contains(&current(name)))
 }
 
 /// The lesson or challenge that follows this lesson.
@@ -173,13 +175,6 @@ mod tests {
     }
 
     #[test]
-    fn a_topic_and_its_lesson_have_the_same_name() {
-        for (name, label) in TOPICS {
-            assert_eq!(title(name), label);
-        }
-    }
-
-    #[test]
     fn every_lesson_is_in_the_index_once_or_has_a_successor_there() {
         assert!(lessons().all(|name| stops(name) > 0));
         for (name, _) in scenario::builtins().filter(|(name, _)| stops(name) > 0) {
@@ -212,12 +207,12 @@ mod tests {
     #[test]
     fn next_leads_through_the_essentials_to_the_challenges() {
         assert_eq!(lesson_after("write-path"), Some(QUORUMS));
-        assert_eq!(lesson_after("stale-read"), Some("read-path"), "as from its successor");
+        assert_eq!(lesson_after("stale-read"), Some("latency"), "as from its successor");
         assert_eq!(lesson_after("gossip"), Some("design-cart"));
         assert_eq!(lesson_after("puzzle-lost-bread"), None);
         assert_eq!(
             [Some(QUORUMS), Some("stale-read"), None].map(place),
-            ["Lesson 4 of 10", "Lesson", "Lesson"]
+            ["Lesson 5 of 12", "Lesson", "Lesson"]
         );
     }
 }

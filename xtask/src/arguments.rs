@@ -21,7 +21,7 @@ usage: cargo xtask COMMAND
   manual                        only the manual again, into dist/manual/
   package                       the npm package, the site as a zip and the command line, into target/package/
   bench [NAME]...               what the page and the simulator cost: load, native, growth, search, guarantees,
-                                small, large, editor, seeks, topics, traffic, manual, stills, wasm, peers; all by default
+                                small, large, editor, seeks, lessons, traffic, manual, stills, wasm, peers; all by default
   hosts [NAME]...               the player inside docusaurus, mdbook, mkdocs, reveal, sphinx, starlight, vitepress, react, vue; all by default
   figures                       the manual's chart of a prediction, into docs/
   gallery                       every view of the page in both themes and two sizes, into target/gallery

@@ -20,12 +20,12 @@ const WITH_PAGE: [&str; 11] = [
     "large",
     "seeks",
     "stills",
-    "topics",
+    "lessons",
     "traffic",
     "wasm",
 ];
 /// Those that the document leaves out. One that misses a budget belongs there.
-const ONLY_PRINTED: [&str; 5] = ["native", "wasm", "search", "manual", "topics"];
+const ONLY_PRINTED: [&str; 5] = ["native", "wasm", "search", "manual", "lessons"];
 /// The end of a table in the document. `<!-- bench NAME -->` is its beginning.
 const END: &str = "<!-- end -->";
 

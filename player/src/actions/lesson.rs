@@ -1,8 +1,9 @@
 //! The controls of a lesson: the next stop, answers and tasks.
 
+use super::seek::{self, Seek};
 use super::turn::{Turn, add_to_story};
 use super::{clock, restarts};
-use crate::activity::answers::Answer;
+use crate::activity::answers::{Answer, Answers};
 use crate::activity::lesson_step::{nodes_to_select, verdict, wanted_nodes};
 use crate::activity::{Activity, Mode};
 use crate::deck::Deck;
@@ -18,7 +19,7 @@ use ringside_sim::lesson::{Deed, Way};
 pub(crate) fn begin(deck: &mut Deck, activity: &mut Activity) {
     deck.change_run(Run::hand_to_visitor);
     if deck.run.lesson().is_some() && !activity.is_lesson() {
-        activity.begin(Mode::of(&deck.run));
+        activity.begin(Mode::Lesson(Answers::default(), None));
         deck.stage.end_tuning_of_figure();
     }
 }
@@ -50,13 +51,16 @@ pub(crate) fn next_stop(deck: &mut Deck, activity: &mut Activity, motion: Motion
     }
 }
 
-/// Goes to a topic's next stop. The clock plays only if something moves on the way.
-pub(super) fn next_stop_of_topic(deck: &mut Deck, activity: &mut Activity, motion: Motion) {
+/// Goes to the next stop under one caption, if the way has one. The clock then plays only if something moves.
+pub(crate) fn make_transition(deck: &mut Deck, activity: &mut Activity, motion: Motion) {
     let next = deck.run.lesson_step();
     deck.run.run_to_stop(next);
-    let plays = motion == Motion::Plays && transition::has_motion(&deck.run, next);
-    next_stop(deck, activity, if plays { Motion::Plays } else { Motion::Jumps });
-    deck.playback.keep_one_caption(&deck.run, next);
+    let has_caption = transition::caption(&deck.run, next).is_some();
+    let is_still = has_caption && !transition::has_motion(&deck.run, next);
+    seek::seek(deck, activity, Seek::NextStop, if is_still { Motion::Jumps } else { motion });
+    if has_caption {
+        deck.playback.keep_one_caption(&deck.run, next);
+    }
 }
 
 /// Goes to a stop after performing all earlier tasks, since the stop's text may assume that they are done.

@@ -144,7 +144,6 @@ pub(crate) fn move_clock(deck: &mut Deck, activity: &mut Activity, seek: Seek, m
         Seek::Phase(phase) => deck.go_to_phase(phase),
         Seek::Timeline(reached) => clock::scrub(deck, activity, origin, reached),
         Seek::Stop(number) => deck.playback.go_to_stop(&mut deck.run, number),
-        Seek::NextStop if activity.is_topic() => lesson::next_stop_of_topic(deck, activity, motion),
         Seek::NextStop if deck.run.lesson().is_some() => lesson::next_stop(deck, activity, motion),
         Seek::NextSlide if deck.run.lesson().is_some() => slides::next(deck, activity, motion),
         Seek::NextStop | Seek::NextSlide => clock::next_words(deck, activity, motion),

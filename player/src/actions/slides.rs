@@ -16,7 +16,7 @@ pub(super) fn next(deck: &mut Deck, activity: &mut Activity, motion: Motion) {
     activity.set_interlude(None);
     match cue {
         Cue::NextStop => lesson::next_stop(deck, activity, motion),
-        Cue::Answer(number, choice) => activity.record(Answer::Choice(number, choice)),
+        Cue::Answer(number, choice) => activity.record(Answer::Shown(number, choice)),
         Cue::Task(number) => {
             lesson::solve_task(deck, activity, number, motion);
             // A jump may end short of the result, which is certain to hold only at the next stop.

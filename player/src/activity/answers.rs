@@ -7,6 +7,8 @@ use ringside_core::NodeId;
 pub struct Answers {
     /// The last choice at each stop: the stop's index, and the choice, from 1.
     answers: Vec<(usize, u32)>,
+    /// The stops whose answer was shown to the reader, and not chosen.
+    shown: Vec<usize>,
     /// The nodes selected at each stop in the current attempt, at most as many as the stop asks for.
     picks: Vec<(usize, Vec<NodeId>)>,
 }
@@ -16,6 +18,8 @@ pub struct Answers {
 pub enum Answer {
     /// The stop, and the choice, from 1.
     Choice(usize, u32),
+    /// The stop, and the right choice, which the reader has been shown.
+    Shown(usize, u32),
     /// The stop, a selected node, and how many nodes the stop asks for.
     Pick(usize, NodeId, usize),
     /// The lesson starts again.
@@ -23,7 +27,7 @@ pub enum Answer {
 }
 
 impl Answers {
-    pub(crate) const NONE: Self = Self { answers: Vec::new(), picks: Vec::new() };
+    pub(crate) const NONE: Self = Self { answers: Vec::new(), shown: Vec::new(), picks: Vec::new() };
 
     /// Records an answer.
     pub fn take(&mut self, answer: Answer) {
@@ -31,6 +35,10 @@ impl Answers {
             Answer::Choice(stop, choice) => {
                 self.withdraw(stop);
                 self.answers.push((stop, choice));
+            }
+            Answer::Shown(stop, choice) => {
+                self.take(Answer::Choice(stop, choice));
+                self.shown.push(stop);
             }
             Answer::Pick(stop, node, wanted) => {
                 let mut nodes = self.picked(stop).to_vec();
@@ -53,6 +61,7 @@ impl Answers {
     /// Opens the question of a stop again.
     pub(crate) fn withdraw(&mut self, stop: usize) {
         self.answers.retain(|(known, _)| *known != stop);
+        self.shown.retain(|known| *known != stop);
     }
 
     /// Replaces the nodes selected at a stop.
@@ -63,7 +72,9 @@ impl Answers {
 
     /// All answers, from which [`Answers::take`] can restore them.
     pub fn all(&self) -> impl Iterator<Item = Answer> {
-        let answers = self.answers.iter().map(|(stop, choice)| Answer::Choice(*stop, *choice));
+        let answers = self.answers.iter().map(|&(stop, choice)| {
+            if self.is_shown(stop) { Answer::Shown(stop, choice) } else { Answer::Choice(stop, choice) }
+        });
         let picks = self
             .picks
             .iter()
@@ -74,6 +85,11 @@ impl Answers {
     /// The choice at a stop, from 1.
     pub fn answer(&self, stop: usize) -> Option<u32> {
         self.answers.iter().find(|(known, _)| *known == stop).map(|(_, choice)| *choice)
+    }
+
+    /// Whether the answer at a stop was shown to the reader, and not chosen.
+    pub fn is_shown(&self, stop: usize) -> bool {
+        self.shown.contains(&stop)
     }
 
     /// The nodes selected at a stop.

@@ -1,17 +1,18 @@
 //! What the visitor is doing. Each mode holds its own data, which goes when the mode ends. This layer only reads the deck: a mode
 //! returns the step that it wants, and `actions` carries that out.
 //!
-//! The file chooses among free play, a lesson and a challenge. The workbench covers any mode but a topic.
+//! The file chooses among free play, a lesson and a challenge. The workbench covers any mode.
 
 pub(crate) mod answers;
 mod caveat;
 pub(crate) mod challenge;
+mod choices;
 pub(crate) mod guide;
 pub(crate) mod lesson_step;
 mod mistake;
+pub(crate) mod next;
 pub(crate) mod slides;
 pub(crate) mod task_button;
-pub(crate) mod topic;
 pub(crate) mod workbench;
 
 use crate::deck::{Deck, OfRecording};
@@ -32,7 +33,7 @@ pub(crate) struct Activity {
     mode: Mode,
     /// The workbench has every control, and covers the controls of the mode while it is open.
     workbench: Option<Workbench>,
-    /// The slide that a lecture shows in place of the current stop's.
+    /// What a lesson shows in place of the current stop's texts.
     interlude: Option<Interlude>,
 }
 
@@ -40,12 +41,11 @@ pub(crate) struct Activity {
 pub(crate) enum Mode {
     /// The playground, a counterexample, or an embed with plain controls.
     Free(OfRecording<Guide>),
-    Lesson(Answers),
+    /// The reader's answers, and the choices of the last stop, which the page keeps while the clock is elsewhere. An embed keeps none.
+    Lesson(Answers, Option<Choices>),
     Challenge(Box<Challenge>),
     /// An embed whose controls are those of the stage's [`Tuning`](crate::Tuning).
     Figure,
-    /// A lesson without its questions and tasks. The choices of its last stop are kept while the visitor is at another one.
-    Topic(Choices),
 }
 
 /// How far a mode has come, for Undo.
@@ -65,7 +65,11 @@ impl Mode {
 
     /// The mode with which a run opens. A challenge begins later, since that can fail.
     pub(crate) fn of(run: &Run) -> Self {
-        if run.lesson().is_some() { Self::Lesson(Answers::default()) } else { Self::free() }
+        if run.lesson().is_some() {
+            Self::Lesson(Answers::default(), Some(Choices::default()))
+        } else {
+            Self::free()
+        }
     }
 }
 
@@ -84,7 +88,7 @@ impl Activity {
         self.is_free() && !self.is_workbench() && !run.is_scripted()
     }
 
-    /// Whether the mode has no course of its own, as a lesson, a challenge, a figure and a topic have.
+    /// Whether the mode has no course of its own, as a lesson, a challenge and a figure have.
     pub(crate) const fn is_free(&self) -> bool {
         matches!(self.mode, Mode::Free(_))
     }
@@ -120,23 +124,26 @@ impl Activity {
     }
 
     pub(crate) const fn is_lesson(&self) -> bool {
-        matches!(self.mode, Mode::Lesson(_))
+        matches!(self.mode, Mode::Lesson(..))
     }
 
     /// The reader's answers; none outside a lesson.
     pub(crate) fn answers(&self) -> &Answers {
         static NONE: Answers = Answers::NONE;
-        if let Mode::Lesson(answers) = &self.mode { answers } else { &NONE }
+        if let Mode::Lesson(answers, _) = &self.mode { answers } else { &NONE }
     }
 
     pub(crate) const fn answers_mut(&mut self) -> Option<&mut Answers> {
-        if let Mode::Lesson(answers) = &mut self.mode { Some(answers) } else { None }
+        if let Mode::Lesson(answers, _) = &mut self.mode { Some(answers) } else { None }
     }
 
     /// Records an answer in a lesson. Outside a lesson it has no effect.
     pub(crate) fn record(&mut self, answer: Answer) {
         if let Some(answers) = self.answers_mut() {
             answers.take(answer);
+        }
+        if answer == Answer::Reset {
+            self.keep_choices(Choices::default());
         }
     }
 
@@ -151,9 +158,9 @@ impl Activity {
     pub(crate) fn progress(&self, deck: &Deck) -> Progress {
         match &self.mode {
             Mode::Free(guide) => Progress::Guide(guide.get(deck).cloned().unwrap_or_default()),
-            Mode::Lesson(answers) => Progress::Answers(answers.clone()),
+            Mode::Lesson(answers, _) => Progress::Answers(answers.clone()),
             Mode::Challenge(challenge) => Progress::Design(challenge.design().clone()),
-            Mode::Figure | Mode::Topic(_) => Progress::Nothing,
+            Mode::Figure => Progress::Nothing,
         }
     }
 
@@ -162,7 +169,7 @@ impl Activity {
         match (&mut self.mode, progress) {
             (Mode::Free(guide), Progress::Guide(earlier)) => *guide = OfRecording::new(deck, earlier),
             // An answer is not an action, so the present answers stay. The earlier ones return only if there are none, as after a reset.
-            (Mode::Lesson(answers), Progress::Answers(earlier)) if answers.all().next().is_none() => {
+            (Mode::Lesson(answers, _), Progress::Answers(earlier)) if answers.all().next().is_none() => {
                 *answers = earlier;
             }
             (Mode::Challenge(challenge), Progress::Design(earlier)) if *challenge.design() != earlier => {

@@ -148,7 +148,7 @@ fn ends_before_moment(page: &Session, link: &FileLink) -> bool {
 /// The link's file, with the manual actions as steps.
 fn as_steps(page: &Session, picture: &Picture, link: &FileLink) -> ScenarioFile {
     if page.tuning().is_some() && page.lesson().is_none() {
-        // The figure of a topic needs neither its lesson nor the author's checks.
+        // The figure of a last stop needs neither its lesson nor the author's checks.
         return page.opened_file().edited(|scenario| {
             scenario.lesson = None;
             scenario.expectations.clear();

@@ -105,5 +105,5 @@ pub(super) fn view(page: &Session) -> StageView {
 }
 
 pub(super) fn show(player: &mut Session, seek: Seek) {
-    player.handle(Intent::Seek(seek)).expect("only a topic refuses a seek");
+    player.handle(Intent::Seek(seek)).expect("no seek is refused");
 }

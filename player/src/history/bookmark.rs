@@ -40,7 +40,8 @@ pub struct Bookmark {
     pub looks_up: bool,
     /// The settings of a comparison's right side.
     pub versus: Option<String>,
-    /// The reader's settings in a challenge. `link` then has the challenge's own file.
+    /// The reader's settings in a challenge. `link` then has the challenge's own file. A link may also give the choices for a
+    /// lesson's last stop.
     pub tune: Option<String>,
     /// See [`Session::chosen_view`](crate::Session::chosen_view).
     pub view: Option<StageView>,
@@ -172,7 +173,11 @@ impl History {
         bookmark: &Bookmark,
         motion: Motion,
     ) {
-        let tuned = bookmark.tune.as_ref().map_or(Ok(()), |tune| challenge::tune_all(deck, activity, tune));
+        let tuned = match &bookmark.tune {
+            Some(choices) if activity.is_lesson() => activity.keep_written_choices(deck.run.file(), choices),
+            Some(settings) => challenge::tune_all(deck, activity, settings),
+            None => Ok(()),
+        };
         let mut result =
             tuned.map_err(|why| Refusal::because("The settings of this link cannot be used", why));
         deck.stage.set_key_text(bookmark.typed_key());

@@ -65,7 +65,7 @@ struct Options {
     /// The manual speed; `None` for the automatic pace.
     speed: Option<Speed>,
     watched: Watched,
-    /// In a topic, one caption stays up to the next stop, and this is its reading time in milliseconds. The beats on the way then get
+    /// During a [transition], one caption stays up to the next stop, and this is its reading time in milliseconds. The beats on the way then get
     /// no reading time of their own.
     one_caption: Option<f64>,
     /// Whether playback starts again after a rest, where it would otherwise stop by itself.

@@ -88,11 +88,10 @@ impl<'a> Scenes<'a> {
         });
     }
 
-    /// The scene for the stop at which the reader of a lesson or a topic is, or to which the clock is on its way.
+    /// The scene for the stop at which the reader of a lesson is, or to which the clock is on its way.
     fn of_stop<'s>(self, scene: &Scene<'s>) -> Scene<'s> {
         let Deck { run, playback, .. } = self.deck;
-        let follows_stops =
-            (self.activity.is_lesson() || self.activity.is_topic()) && !self.activity.is_workbench();
+        let follows_stops = self.activity.is_lesson() && !self.activity.is_workbench();
         let stop = || playback.stop_ahead(run).or_else(|| Some(run.stop()?.0));
         follows_stops.then(stop).flatten().map_or(*scene, |stop| scene.of_stop(stop))
     }
@@ -147,9 +146,9 @@ impl<'a> Scenes<'a> {
         self.now(&self.selection(&Selection::default()), |scene| scene.view().key().cloned())
     }
 
-    /// The index of the stop that a topic is on its way to; `None` at a stop, and outside a topic.
+    /// The index of the stop that a [transition] leads to; `None` outside one.
     pub(crate) fn stop_ahead(self) -> Option<usize> {
-        self.activity.is_topic().then(|| self.deck.playback.stop_ahead(&self.deck.run))?
+        self.deck.playback.has_one_caption().then(|| self.deck.playback.stop_ahead(&self.deck.run))?
     }
 
     fn has_worst_case_in_panel(self) -> bool {
@@ -164,7 +163,7 @@ impl<'a> Scenes<'a> {
         self.picked_view().or_else(|| self.activity.keeps_tab(&self.deck.run).then_some(StageView::RING))
     }
 
-    /// The view that a tab, a slider, a figure's controls or a topic ask for.
+    /// The view that a tab, a slider, a figure's controls or a transition ask for.
     pub(crate) fn picked_view(self) -> Option<StageView> {
         let Deck { run, stage, .. } = self.deck;
         if stage.shows_worst_case() {
@@ -176,7 +175,7 @@ impl<'a> Scenes<'a> {
     /// As [`Scenes::picked_view`], without the views that a lesson's stops bring: a link must not keep those.
     pub(crate) fn chosen_view(self) -> Option<StageView> {
         let stage = &self.deck.stage;
-        if stage.last_stop().is_some() || self.activity.is_topic() {
+        if stage.last_stop().is_some() || self.stop_ahead().is_some() {
             stage.view()
         } else {
             self.picked_view()

@@ -1,4 +1,4 @@
-//! What a host reads of the visitor's activity: the playground's guide, the workbench, a lesson, a topic or a challenge.
+//! What a host reads of the visitor's activity: the playground's guide, the workbench, a lesson or a challenge.
 
 use super::Session;
 use crate::actions::branches;
@@ -7,7 +7,7 @@ use crate::actions::traffic::Running;
 use crate::activity::answers::Answers;
 use crate::activity::challenge::ChallengeState;
 use crate::activity::lesson_step::{self, LessonStep, Reader};
-use crate::activity::slides::Slide;
+use crate::activity::slides::{Interlude, Slide};
 use crate::activity::workbench::Sender;
 use crate::playback::transition;
 use crate::scenes::Scenes;
@@ -18,7 +18,7 @@ use ringside_sim::challenge::Design;
 use ringside_sim::lesson::{Lesson, Question, Spot, Stop};
 
 impl Session {
-    const fn reader<'b>(&self, answers: &'b Answers) -> Reader<'_, 'b> {
+    pub(super) const fn reader<'b>(&self, answers: &'b Answers) -> Reader<'_, 'b> {
         Reader { deck: &self.deck, verdicts: &self.verdicts, answers }
     }
 
@@ -206,28 +206,41 @@ impl Session {
         lesson_step::nodes_to_select(&self.deck.run, answers)
     }
 
-    /// Whether it shows a topic.
-    pub const fn is_topic(&self) -> bool {
-        self.activity.is_topic()
+    /// Whether [`Intent::NextInLesson`](crate::Intent::NextInLesson) has anything left to do.
+    pub fn has_next_in_lesson(&self) -> bool {
+        self.reader(self.answers()).next(&self.activity).is_some()
     }
 
-    /// The visitor's choices in a topic, such as `r=2 w=1`, `down=A,C` or `token.F=60`. Empty without any.
-    pub fn topic_choices(&self) -> String {
+    /// Whether *Next* has led to the lesson's takeaways.
+    pub fn shows_takeaways(&self) -> bool {
+        self.activity.interlude(&self.deck.run) == Some(Interlude::Takeaways)
+    }
+
+    /// The reader's choices for a lesson's last stop, such as `r=2 w=1`, `down=A,C` or `token.F=60`. Empty without any.
+    pub fn lesson_choices(&self) -> String {
         self.activity.written_choices(self.opened_file())
     }
 
-    /// The number of the stop that a topic shows or is on its way to, from 1.
-    pub fn topic_step(&self) -> usize {
+    /// The number of the stop that a lesson shows or is on its way to, from 1.
+    pub fn shown_step(&self) -> usize {
         self.lesson_step() + usize::from(self.scenes().stop_ahead().is_some())
     }
 
-    /// The Markdown of a topic's caption. Between two stops, that is what the steps on the way say, or else the text of the next stop.
-    /// `None` outside a topic, and where the visitor's choice needs a generated caption.
-    pub fn topic_caption(&self) -> Option<String> {
-        match self.scenes().stop_ahead() {
-            Some(next) => transition::caption(&self.deck.run, next),
-            None => self.current_step(self.answers()).filter(|_| self.is_topic())?.say.map(str::to_owned),
+    /// The Markdown of the author's caption in a lesson: its introduction, the text of a stop, or that of the way to the next one.
+    /// `None` where the picture needs a generated caption, as after a task or a choice.
+    pub fn lesson_caption(&self) -> Option<String> {
+        if let Some(next) = self.scenes().stop_ahead() {
+            return transition::caption(&self.deck.run, next);
         }
+        let text = match self.current_step(self.answers()) {
+            _ if self.playing() => return None,
+            // A generated caption could give away the answer to the question.
+            Some(step) if step.is_here && step.stop.question.is_some() => step.say.or(step.heading)?,
+            Some(step) => step.say?,
+            None if self.position() == 0 => self.recording().scenario().about.trim(),
+            None => return None,
+        };
+        (!text.is_empty()).then(|| text.to_owned())
     }
 
     /// The state of the challenge; `None` without one.

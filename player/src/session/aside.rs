@@ -1,40 +1,18 @@
-//! A counterexample and a topic are sessions of their own. The visitor's session is set aside meanwhile, whole, and returns unchanged.
+//! A counterexample is a session of its own. The visitor's session is set aside meanwhile, whole, and returns unchanged.
 //! Only the settings that the visitor has changed in a counterexample come back with it.
 
 use super::Session;
-use crate::actions::seek::Seek;
 use crate::actions::settings::Setting;
-use crate::actions::{Action, choices, clock, seek, views};
+use crate::actions::{Action, clock, views};
 use crate::activity::Mode;
-use crate::activity::topic::Topic;
 use crate::history::replaced::listed;
 use crate::refusal::Refusal;
-use crate::stage::tuning::LastStop;
 use ringside_sim::{ConfigChange, ScenarioFile};
 
 impl Session {
     /// The visitor's own session, while a counterexample stands in for it.
     pub fn set_aside(&self) -> Option<&Self> {
-        self.aside.as_deref().filter(|_| !self.is_topic())
-    }
-
-    /// The visitor's own session, while a topic stands in for it.
-    pub fn behind_topic(&self) -> Option<&Self> {
-        self.aside.as_deref().filter(|_| self.is_topic())
-    }
-
-    /// The figure on which a topic ends, as an embed opens it; `None` outside a topic, or if that has nothing to try.
-    pub fn figure_of_topic(&self) -> Option<Self> {
-        let file =
-            Some(self.opened_file()).filter(|file| self.is_topic() && !file.lesson_tune().is_empty())?;
-        let stop = LastStop::of(file).ok()?;
-        let mut figure = Self::open_scripted(file.clone(), Vec::new()).named(self.name().map(str::to_owned));
-        let Self { deck, activity, motion, .. } = &mut figure;
-        deck.run.run_to_end();
-        seek::seek(deck, activity, Seek::FigureAt(stop.spot().at), *motion);
-        deck.stage.set_view(stop.view());
-        choices::begin(deck, activity, file.lesson_tune()).ok()?;
-        Some(figure)
+        self.aside.as_deref()
     }
 
     /// Opens a run that Guarantees has found. Its comparison opens with `remedy`.
@@ -48,9 +26,7 @@ impl Session {
     }
 
     pub(super) fn leave_counterexample(&mut self) {
-        if !self.is_topic()
-            && let Some(mut own) = self.aside.take()
-        {
+        if let Some(mut own) = self.aside.take() {
             own.match_workbench_of(self);
             let counterexample = self.replace_by(*own);
             self.keep_settings_of(&counterexample);
@@ -84,34 +60,6 @@ impl Session {
     pub(super) fn show_guarantees(&mut self) {
         self.leave_counterexample();
         views::show_guarantees(&mut self.deck);
-    }
-
-    pub(super) fn open_topic(&mut self, topic: &Topic) -> Result<(), Refusal> {
-        let stop =
-            topic.first_stop().ok_or_else(|| Refusal::new("a topic needs a scenario with a lesson"))?;
-        self.leave_topic();
-        self.leave_counterexample();
-        let choices = topic.choices();
-        let mut session =
-            Self::open(topic.file().as_topic(), Vec::new()).named(Some(topic.name().to_owned()));
-        session.deck.run.set_file(topic.file().clone());
-        session.activity.begin(Mode::Topic(choices.clone().unwrap_or_default()));
-        self.step_aside_for(session);
-        self.deck.playback.go_to_stop(&mut self.deck.run, stop);
-        if let Err(why) = choices {
-            self.deck
-                .playback
-                .warn(Refusal::because("The choices of this link cannot be used", why).to_string());
-        }
-        Ok(())
-    }
-
-    pub(super) fn leave_topic(&mut self) {
-        if self.is_topic()
-            && let Some(own) = self.aside.take()
-        {
-            self.replace_by(*own);
-        }
     }
 
     /// Pauses, and sets this session aside for `next`.

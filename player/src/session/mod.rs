@@ -1,10 +1,11 @@
 //! The session: it holds the parts, opens them, routes intents to their handlers, and forwards getters.
-//! Its own rules are in `routing`, `aside` and `close_up`, such as what an intent means in a topic.
+//! Its own rules are in `routing`, `aside` and `close_up`, such as what an intent means in a close-up.
 
 mod activity;
 mod aside;
 mod close_up;
 mod frames;
+mod lesson;
 mod routing;
 mod run;
 mod stage;
@@ -31,7 +32,7 @@ pub struct Session {
     motion: Motion,
     /// See [`Session::writers`]. It belongs to a question about the run, so Undo leaves it alone.
     writers: u32,
-    /// The visitor's own session, while this one is a counterexample or a topic that stands in for it.
+    /// The visitor's own session, while this one is a counterexample that stands in for it.
     aside: Option<Box<Self>>,
     /// A bookmark whose close-up opens once its run is simulated far enough.
     awaited: Option<Box<Bookmark>>,

@@ -11,7 +11,6 @@ use crate::intent::Intent;
 use crate::refusal::Refusal;
 use ringside_core::NodeId;
 use ringside_sim::explore::find::Search;
-use ringside_sim::tuning::Choices;
 
 impl Session {
     /// Carries out an intent.
@@ -20,8 +19,6 @@ impl Session {
     /// Why it is not possible now. The session is then as it was.
     pub fn handle(&mut self, intent: impl Into<Intent>) -> Result<(), Refusal> {
         let intent = intent.into();
-        let meant = if self.is_topic() { self.meant_in_topic(intent)? } else { Some(intent) };
-        let Some(intent) = meant else { return Ok(()) };
         if self.is_close_up() {
             self.route_in_close_up(intent)?;
         } else {
@@ -40,6 +37,9 @@ impl Session {
 
     pub(super) fn route(&mut self, intent: Intent) -> Result<(), Refusal> {
         self.awaited.take_if(|_| matches!(intent, Intent::Do(_) | Intent::Undo | Intent::Seek(_)));
+        if ends_transition(&intent) {
+            self.deck.playback.end_transition();
+        }
         let Self { deck, activity, history, motion, .. } = self;
         let motion = *motion;
         match intent {
@@ -63,8 +63,6 @@ impl Session {
             Intent::Guarantees => self.show_guarantees(),
             Intent::Writers(writers) => self.set_writers(writers),
             Intent::Counterexample(file, remedy) => self.open_counterexample(file, remedy),
-            Intent::Topic(Some(topic)) => self.open_topic(&topic)?,
-            Intent::Topic(None) => self.leave_topic(),
             Intent::CloseUp(Some(request)) => self.open_close_up(request)?,
             // `route_in_close_up` has returned to the traffic already.
             Intent::CloseUp(None) => {}
@@ -82,6 +80,7 @@ impl Session {
             Intent::Sender(sender) => activity.set_sender(sender)?,
             Intent::ChooseSide(side) => activity.choose_side(side)?,
             Intent::BeginLesson => lesson::begin(deck, activity),
+            Intent::NextInLesson => self.next_in_lesson()?,
             Intent::Answer(choice) => lesson::answer(deck, activity, choice)?,
             Intent::BeginChallenge => challenge::begin(deck, activity).map_err(Refusal::failed)?,
             Intent::Impossible => {
@@ -160,61 +159,10 @@ impl Session {
             views::close_workbench(&mut self.deck, &mut self.activity);
         }
     }
+}
 
-    /// What an intent means in a topic, whose clock only goes from stop to stop and whose run nothing changes. `None` if it has no effect.
-    fn meant_in_topic(&mut self, intent: Intent) -> Result<Option<Intent>, Refusal> {
-        let step = self.lesson_step();
-        let stops = self.lesson().map_or(0, |lesson| lesson.stops.len());
-        let is_at_stop = self.stop_here().is_some();
-        Ok(match intent {
-            Intent::Seek(Seek::Play | Seek::Next | Seek::NextStop | Seek::NextSlide | Seek::Forward(_)) => {
-                (step < stops).then_some(Seek::NextStop.into())
-            }
-            Intent::Seek(Seek::Back(_) | Seek::PreviousStop | Seek::PreviousSlide) => {
-                Some(Seek::Stop(step.saturating_sub(1 + usize::from(is_at_stop))).into())
-            }
-            Intent::Seek(Seek::Start) => {
-                self.activity.keep_choices(Choices::default());
-                Some(Seek::Stop(0).into())
-            }
-            Intent::Seek(Seek::End | Seek::TowardsEnd) => Some(Seek::Stop(stops - 1).into()),
-            Intent::Seek(Seek::Pause | Seek::Stop(_))
-            | Intent::Topic(_)
-            | Intent::Speed(_)
-            | Intent::Say(_)
-            | Intent::Warn(_) => Some(intent),
-            Intent::Choose(_) | Intent::ResetChoices | Intent::Drag(_) | Intent::Touch(_) => {
-                self.tuning().is_some().then_some(intent)
-            }
-            Intent::Do(ref action)
-                if matches!(**action, Action::Ring(RingChange::Move(..))) && self.tuning().is_some() =>
-            {
-                Some(intent)
-            }
-            Intent::Workbench(_) | Intent::Resume(_) | Intent::Guarantees => {
-                self.leave_topic();
-                Some(intent)
-            }
-            Intent::Seek(_)
-            | Intent::Do(_)
-            | Intent::Undo
-            | Intent::View(_)
-            | Intent::Writers(_)
-            | Intent::Counterexample(..)
-            | Intent::CloseUp(_)
-            | Intent::Slide(_)
-            | Intent::TypeKey(_)
-            | Intent::Sender(_)
-            | Intent::ChooseSide(_)
-            | Intent::Answer(_)
-            | Intent::Impossible
-            | Intent::Watch(_)
-            | Intent::BeginLesson
-            | Intent::BeginChallenge
-            | Intent::BeginTuning(_)
-            | Intent::BeginCases(_)
-            | Intent::Loop(_)
-            | Intent::Apply(..) => return Err(Refusal::new("a topic has no such control; your cluster has")),
-        })
-    }
+/// Whether an intent takes the clock off the way to a lesson's next stop, or to where that way's caption is not shown.
+fn ends_transition(intent: &Intent) -> bool {
+    matches!(intent, Intent::Do(_) | Intent::Undo | Intent::Resume(_) | Intent::Workbench(_))
+        || matches!(intent, Intent::Seek(seek) if *seek != Seek::Pause)
 }

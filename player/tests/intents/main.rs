@@ -30,7 +30,7 @@ use moves::Move;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed, TestCaseResult, TestRunner};
-use ringside_player::{Bookmark, Intent, Past, Seek, Session, Topic};
+use ringside_player::{Bookmark, Intent, Past, Session};
 use ringside_sim::ScenarioFile;
 use ringside_sim::scenario::{PLAYGROUND, builtin};
 
@@ -119,43 +119,11 @@ fn the_rules_hold_in_a_visitors_own_file() {
 #[ignore = "slow: cargo xtask test --only native"]
 fn the_rules_hold_in_a_lesson() {
     check(&built_in("quorum-overlap"), 300);
+    check(&built_in("unknown"), 100);
 }
 
 #[test]
 #[ignore = "slow: cargo xtask test --only native"]
 fn the_rules_hold_in_a_challenge() {
     check(&built_in("design-account"), 200);
-}
-
-#[test]
-#[ignore = "slow: cargo xtask test --only native"]
-fn no_move_changes_a_topics_run_or_the_cluster_behind_it() {
-    let start = short_playground();
-    let lesson = built_in("write-path").link.file;
-
-    let sequences = (vec(moves::any(&start.link.file), 0..5), 0..6_usize, vec(moves::any(&lesson), 1..9));
-    for_any(&sequences, 300, |(before, stop, within)| {
-        let mut visitor = rules::Visitor::new(&start, true);
-        before.iter().try_for_each(|next| visitor.make(next))?;
-        let mut session = visitor.session;
-        session.handle(Seek::Pause).expect("it is never refused");
-        let own = session.bookmark();
-        session
-            .handle(Intent::Topic(Some(Topic::new("write-path", lesson.clone(), stop))))
-            .expect("it is a lesson");
-        // These two lead back to the visitor's cluster.
-        for next in within.iter().filter(|next| !matches!(next, Move::Workbench(_) | Move::Guarantees)) {
-            for intent in next.intents(&session) {
-                let generation = session.generation();
-                let is_refused = session.handle(intent).is_err();
-                prop_assert!(
-                    session.generation() == generation && session.stop_here().is_some(),
-                    "{is_refused}"
-                );
-            }
-        }
-        session.handle(Intent::Topic(None)).expect("it is never refused");
-        prop_assert_eq!(session.bookmark(), own);
-        Ok(())
-    });
 }

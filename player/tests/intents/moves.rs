@@ -53,6 +53,7 @@ pub(crate) enum Move {
     /// Chooses the level `one` and no context.
     Override,
     Reload,
+    NextInLesson,
     Answer(u32),
     SolveTask,
     Tune(u32),
@@ -68,6 +69,8 @@ pub(crate) fn any(file: &ScenarioFile) -> impl Strategy<Value = Move> {
             Move::Go(Seek::PreviousStop),
             Move::Go(Seek::NextSlide),
             Move::Go(Seek::PreviousSlide),
+            Move::NextInLesson,
+            Move::NextInLesson,
             Move::Answer(1),
             Move::SolveTask,
         ]
@@ -185,6 +188,7 @@ impl Move {
                 sender.is_blind = true;
                 vec![Intent::Sender(sender)]
             }
+            Self::NextInLesson => vec![Intent::NextInLesson],
             Self::Answer(choice) => vec![Intent::Answer(choice)],
             Self::SolveTask => one(Action::SolveTask(session.lesson_step().saturating_sub(1))),
             Self::Tune(to) => one(Action::Tune(Tunable::R, to.to_string())),

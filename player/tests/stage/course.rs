@@ -12,7 +12,7 @@ fn course() -> Vec<(&'static str, Session)> {
     let all = builtins().map(|(name, _)| (name, open(name)));
     let course: Vec<_> =
         all.filter(|(_, session)| !session.recording().file().takeaways().is_empty()).collect();
-    assert_eq!(course.len(), 18);
+    assert_eq!(course.len(), 21);
     course
 }
 
@@ -32,8 +32,9 @@ fn all_share_the_ring_of_the_playground() {
         placed.filter(|(node, _)| *node != "F").map(|(node, at)| format!("{node}{at}")).collect::<Vec<_>>()
     };
     assert_eq!(tokens(&open(PLAYGROUND)), ["A10", "B30", "C50", "D70", "E90"]);
-    // The tokens of that lesson are hashed, so that its reader can choose their number.
-    for (name, session) in course().into_iter().filter(|(name, _)| *name != "load-balance") {
+    // The readers of the first three choose the number of tokens or of nodes. In the last, every node is a replica.
+    let others = ["load-balance", "scaling-out", "gossip-spreads", "latency"];
+    for (name, session) in course().into_iter().filter(|(name, _)| !others.contains(name)) {
         assert_eq!(tokens(&session), tokens(&open(PLAYGROUND)), "{name}");
     }
 }
@@ -73,7 +74,16 @@ fn each_stop_shows_what_it_asks_for_whether_or_not_tasks_are_done() {
 
 #[test]
 fn the_pictures_have_the_numbers_and_outcomes_that_the_texts_give() {
-    let facts: [(&str, usize, &[&str]); 19] = [
+    let facts: [(&str, usize, &[&str]); 28] = [
+        ("scaling-out", 0, &["A 60 %"]),
+        ("scaling-out", 1, &["overloaded"]),
+        ("scaling-out", 3, &["overloaded", "key1"]),
+        ("latency", 1, &["4.8 ms", "23."]),
+        ("latency", 2, &["half took at most 5."]),
+        ("latency", 3, &["25."]),
+        ("gossip-spreads", 0, &["9 of 40 know", "after each round: 1, 9."]),
+        ("gossip-spreads", 1, &["40 of 40 know", "after each round: 1, 9, 30, 40."]),
+        ("gossip-spreads", 2, &["0 of 40 suspect E"]),
         ("hash-ring", 3, &["2 of 12 keys moved", "news moves to F", "song moves to F"]),
         ("load-balance", 0, &["B is the first replica for 5 % of the ring. C is the first replica for 42 %"]),
         (
@@ -259,7 +269,7 @@ fn a_lesson_shows_that_the_resumed_node_is_up_again() {
 }
 
 #[test]
-fn the_first_lesson_speaks_of_no_quorum() {
+fn the_lesson_on_hashing_speaks_of_no_quorum() {
     let mut session = open("hash-ring");
     for _ in 0..session.lesson().unwrap().stops.len() {
         session.send(Seek::NextStop);

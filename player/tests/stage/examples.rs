@@ -16,7 +16,7 @@ const DOCS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs");
 const ROOMS: [Size; 2] = [Size { width: 700.0, height: 400.0 }, Size { width: 360.0, height: 370.0 }];
 
 /// Each figure by the name of its picture, with the texts that it must show, and those that it must not.
-const FIGURES: [(&str, &[&str], &[&str]); 27] = [
+const FIGURES: [(&str, &[&str], &[&str]); 28] = [
     (
         "join",
         &["k1 at 5", "k2 at 38", "k3 at 90", "C → E", "10", "30", "45", "55", "80", "1 of 3 keys moved"],
@@ -53,6 +53,7 @@ const FIGURES: [(&str, &[&str], &[&str]); 27] = [
     ("hints", &["B down", "0 stale", "0 failed", "Stale copies"], &[]),
     ("slow-node", &["B slow", "R = 3", "0 failed", "Gets"], &[]),
     ("hot-key", &["key1: 61 %", "on B, C and D", "0 failed"], &[]),
+    ("one-server", &["✕ overloaded", "110 a second, 50 succeed"], &["0 failed"]),
     ("growth", &["✕ 355 of 7,250 failed", "5 nodes join"], &["0 failed", "overloaded"]),
     ("hot-key-overload", &["key1: 62 %", "✕ overloaded"], &["0 failed"]),
     ("survivors", &["C down", "✕ overloaded"], &["0 failed"]),
@@ -178,10 +179,10 @@ fn the_views_that_have_pictures_of_their_own_show_their_fences() {
 }
 
 #[test]
-fn each_player_of_the_article_has_its_own_picture_and_that_of_a_topic_has_one_control() {
+fn each_player_of_the_article_has_its_own_picture_and_that_of_a_lesson_has_one_control() {
     let article = fs::read_to_string(format!("{DOCS}/how-it-works.md")).unwrap();
     let players: Vec<&str> = article.split("<ringside-player").skip(1).collect();
-    assert_eq!(players.len(), 12);
+    assert_eq!(players.len(), 13);
     for player in players {
         let (tag, inside) = player.split_once('>').unwrap();
         let value = |name| tag.split_once(&format!(" {name}=\"")).expect(name).1.split_once('"').unwrap().0;

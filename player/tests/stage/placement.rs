@@ -1,8 +1,8 @@
-//! What a reader can try at the end of the topics on consistent hashing, virtual nodes and Merkle trees.
+//! What a reader can try at the end of the lessons on consistent hashing, virtual nodes and Merkle trees.
 
-use crate::common::{DESKTOP, described, look, playground};
+use crate::common::{DESKTOP, described, look, resume_lesson};
 use ringside_core::{Key, NodeId};
-use ringside_player::{Intent, Press, Session, Topic};
+use ringside_player::{Intent, Press, Session};
 use ringside_scene::{Grips, Movable, Point, Selection, Shape, Size, StageView};
 use ringside_sim::tuning::Pick;
 use ringside_sim::{ScenarioFile, scenario};
@@ -12,8 +12,8 @@ const PHONE: Size = Size { width: 360.0, height: 400.0 };
 
 fn at_last_stop(name: &str) -> Session {
     let file = ScenarioFile::parse(scenario::builtin(name).expect("it is built in")).expect("it is valid");
-    let mut session = playground();
-    session.handle(Intent::Topic(Some(Topic::new(name, file, usize::MAX)))).expect("it has a lesson");
+    let mut session = Session::open(file, Vec::new());
+    resume_lesson(&mut session, usize::MAX);
     session
 }
 

@@ -289,8 +289,11 @@ impl Comparison {
     /// The rows that either side needs by the last stop.
     pub(crate) fn rows(&self, left: &Recording) -> Rows {
         *self.rows.get_or_init(|| {
-            if !has_workload(left) || rows::is_lesson(left) {
+            if !has_workload(left) {
                 return Rows::Table;
+            }
+            if let Some(rows) = rows::of_lesson(left) {
+                return rows;
             }
             let runs = [left, self.twin.run()];
             let spots = self.stops[self.last()].spots;

@@ -1,6 +1,8 @@
 //! The comparison at a stop of a lesson.
 
 use super::{Comparison, Pair, Progress};
+use crate::facts::rows::Rows;
+use crate::story::rows;
 use crate::story::{Presentation, Story};
 use crate::views::StageView;
 use crate::{Selection, View};
@@ -43,7 +45,10 @@ impl StepsSoFar {
             scenario.lesson = None;
         });
         let mut left = Recording::open(file, Vec::new());
-        let comparison = Comparison::new(&mut left, 0, Some(versus))?;
+        let mut comparison = Comparison::new(&mut left, 0, Some(versus))?;
+        if rows::of_lesson(run) == Some(Rows::Latencies) {
+            comparison.rows = Rows::Latencies.into();
+        }
         let [spot, _] = comparison.spots(&left, shown(&comparison, view));
         Ok(Self { story: Story::of(&left), snapshot: left.snapshot(spot.position), comparison, left, view })
     }

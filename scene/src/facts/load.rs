@@ -209,7 +209,7 @@ pub(crate) fn begun_workloads(trace: &Trace, position: u64) -> impl Iterator<Ite
 /// The latest period of load that has begun by a position, unless it is a lesson's own, whose stops decide what is shown.
 pub(crate) fn counted_period(recording: &Recording, position: u64) -> Option<LoadPeriod> {
     let period = recording.load_period(position)?;
-    (!recording.is_of_lesson() || is_manual(recording, period.begins)).then_some(period)
+    (!recording.leaves_workloads_to_lesson() || is_manual(recording, period.begins)).then_some(period)
 }
 
 /// Whether the requests of such a period go to several keys, so that no single key can stand for them.

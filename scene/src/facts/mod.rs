@@ -51,6 +51,7 @@ pub(crate) mod sites;
 pub(crate) mod situation;
 pub(crate) mod slow_requests;
 pub(crate) mod small;
+pub(crate) mod spread;
 pub(crate) mod stale;
 pub(crate) mod swap;
 pub(crate) mod tally;

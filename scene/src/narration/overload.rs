@@ -129,6 +129,21 @@ pub(crate) fn labels(view: &View<'_>, busy: Busy) -> [String; 2] {
     }
 }
 
+/// The number of running nodes, and how well they keep up.
+pub(crate) fn of_cluster(view: &View<'_>, utilization: &Utilization) -> Option<String> {
+    let members = utilization.nodes.iter().filter(|busy| !view.has_not_joined(busy.node));
+    let count = members.clone().count();
+    let busiest = members.clone().map(|busy| busy.percent).max()?;
+    Some(match (count, members.filter(|busy| busy.is_overloaded).count()) {
+        (1, 0) => format!("The only node is {busiest} % busy."),
+        (1, _) => "The only node is overloaded.".to_owned(),
+        (_, 0) => format!("Of {count} nodes, the busiest is {busiest} % busy."),
+        (_, 1) => format!("Of {count} nodes, one is overloaded."),
+        (2, _) => "Both nodes are overloaded.".to_owned(),
+        (_, overloaded) => format!("Of {count} nodes, {overloaded} are overloaded."),
+    })
+}
+
 /// The text alternative of the nodes' rims and queues.
 pub(crate) fn of_utilization(view: &View<'_>, utilization: &Utilization) -> Option<String> {
     /// In a larger cluster, only the busiest node is named.

@@ -131,7 +131,7 @@ fn split_brain(SplitBrain { keys, healed, siblings, overwritten, .. }: SplitBrai
     (keys > 0).then(|| format!("Both sides of a split wrote {}{result}.", counted(keys, "key")))
 }
 
-fn latencies(Totals { traffic, .. }: &Totals) -> Vec<String> {
+pub(crate) fn latencies(Totals { traffic, .. }: &Totals) -> Vec<String> {
     [latency("puts", traffic.puts()), latency("gets", traffic.gets())].into_iter().flatten().collect()
 }
 

@@ -81,8 +81,10 @@ impl Scene<'_> {
     /// request stays the subject, also during a fault.
     pub(crate) fn is_about_traffic(&self) -> bool {
         let view = &self.view;
+        // A lesson about traffic asks what will happen next, which the counts so far do not give away.
+        let hides_counts = view.selection.quiz && view.recording.leaves_workloads_to_lesson();
         let has_other_subject =
-            self.gesture.is_some() || self.has_worst_case || self.phase.is_some() || view.selection.quiz;
+            self.gesture.is_some() || self.has_worst_case || self.phase.is_some() || hides_counts;
         let awaits_answer =
             || view.op().is_some_and(|op| view.shows(op) && op.end_by(view.position).is_none());
         let is_violation = self.story.shown_violation().is_some_and(|it| it.position == self.beat.position);

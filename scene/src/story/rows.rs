@@ -23,14 +23,23 @@ pub(crate) fn of_story(recording: &Recording, presentation: Presentation) -> Row
 
 /// Whether all workloads of a run are those of a lesson, whose texts describe its pictures.
 pub(crate) fn is_lesson(recording: &Recording) -> bool {
-    recording.is_of_lesson() && !recording.own_acts().iter().any(|it| matches!(it.act, Act::Workload(_)))
+    recording.leaves_workloads_to_lesson()
+        && !recording.own_acts().iter().any(|it| matches!(it.act, Act::Workload(_)))
 }
 
 /// The rows, if they do not depend on what happens in the run.
 fn without_survey(recording: &Recording, presentation: Presentation) -> Option<Rows> {
     let can_change =
         presentation.is_live || !presentation.tune.is_empty() || !recording.own_acts().is_empty();
-    if is_lesson(recording) { Some(Rows::Table) } else { can_change.then_some(Rows::All) }
+    of_lesson(recording).or_else(|| can_change.then_some(Rows::All))
+}
+
+/// The rows of a lesson's own workloads; `None` for any other run.
+pub(crate) fn of_lesson(recording: &Recording) -> Option<Rows> {
+    if is_lesson(recording) {
+        return Some(Rows::Table);
+    }
+    (recording.is_of_lesson() && recording.own_acts().is_empty()).then_some(Rows::Latencies)
 }
 
 /// A long story keeps all rows, since a player would have to simulate it before it could draw anything.

@@ -20,7 +20,7 @@ pub(crate) fn searched_events(recording: &Recording) -> u64 {
 
 /// Whether a story is simulated to the end of its workloads. A lesson has its own stops.
 pub(crate) fn counts_workloads(recording: &Recording) -> bool {
-    has_workload(recording) && !recording.is_of_lesson()
+    has_workload(recording) && !recording.leaves_workloads_to_lesson()
 }
 
 /// The last position that is searched. Workloads do not use up the events in which the steps after them are searched.

@@ -7,6 +7,7 @@ mod faults;
 use super::common::{places, verdict, worst_case};
 use super::{gossip, merkle, rebalancing};
 use crate::View;
+use crate::facts::busy::Utilization;
 use crate::facts::client::standing_failures;
 use crate::facts::loss::Loss;
 use crate::facts::overload::Overload;
@@ -246,17 +247,7 @@ impl Scene<'_> {
             Subject::Workload if self.view.selection.quiz => {
                 Some(Sentence::new("A workload has sent requests.", ""))
             }
-            Subject::Workload => {
-                let slow = self.slow_requests();
-                let overloaded = self.overload();
-                let totals = self.totals(&self.view);
-                Some(traffic::caption(
-                    &self.view,
-                    &totals,
-                    slow.as_ref().as_ref(),
-                    overloaded.as_ref().as_ref(),
-                ))
-            }
+            Subject::Workload => Some(self.workload_caption()),
             Subject::Cluster if self.is_about_placement() || is_uneventful(self.view.recording) => {
                 placement_caption(&self.view).or_else(|| rebalancing::of_raised_n(self))
             }
@@ -270,6 +261,29 @@ impl Scene<'_> {
             // A rebalancing's caption may already report another loss, so the harm is appended and replaces nothing.
             Some(harm) if matches!(self.beat.subject, Subject::Rebalance(_)) => caption.and(&harm),
             Some(harm) => Sentence::new(caption.lead, harm),
+            None => caption,
+        }
+    }
+
+    /// The caption of a workload at rest. It leads with what the reader's control changes, unless a figure's own text may say that.
+    fn workload_caption(&self) -> Sentence {
+        let view = &self.view;
+        let totals = self.totals(view);
+        let caption = traffic::caption(
+            view,
+            &totals,
+            self.slow_requests().as_ref().as_ref(),
+            self.overload().as_ref().as_ref(),
+        );
+        let tune = self.presentation.tune;
+        let tunes_quorum = [Tunable::R, Tunable::W].into_iter().any(|it| tune.has(Knob::Setting(it)));
+        let lead = if tune.has(Knob::Nodes) {
+            Utilization::of(view).and_then(|utilization| overload::of_cluster(view, &utilization))
+        } else {
+            (tunes_quorum && view.recording.is_of_lesson()).then(|| traffic::latencies(&totals).join(" "))
+        };
+        match lead.filter(|lead| !lead.is_empty()) {
+            Some(lead) => Sentence { lead, ..caption },
             None => caption,
         }
     }

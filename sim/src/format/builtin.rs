@@ -12,16 +12,18 @@ pub const PLAYGROUND: &str = "five-nodes";
 
 /// The name and the file of each built-in scenario.
 const BUILT_IN: &[(&str, &str)] = scenarios![
+    "scaling-out",
     "hash-ring",
     "load-balance",
     "write-path",
     "quorum-overlap",
+    "latency",
     "read-path",
     "sloppy-quorum",
     "cap",
     "vector-clocks",
     "merkle-repair",
-    "gossip",
+    "gossip-spreads",
     "two-replicas",
     "compare-and-set",
     "cart-item-returns",
@@ -72,6 +74,7 @@ const BUILT_IN: &[(&str, &str)] = scenarios![
     "stale-tombstone-harmless",
     "adding-nodes",
     "adding-nodes-safely",
+    "gossip" in "superseded",
     "playground" in "superseded",
     "sandbox",
 ];

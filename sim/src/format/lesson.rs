@@ -117,6 +117,7 @@ impl<'t> Raw<'t> {
         const WANTED: &str = "a list of what the reader may change, such as [\"r\", \"w\"]";
         let names: Vec<(&str, Knob)> = Knob::all().map(|knob| (knob.name(), knob)).collect();
         let tune = list.list(WANTED)?.iter().map(|item| item.choice(&names)).collect::<Read<Tune>>()?;
+        let tune = tune.checked().map_err(|why| list.error(why))?;
         if tune.is_empty() {
             return Err(list.error(format_args!("\"tune\" is empty; it must be {WANTED}")));
         }
@@ -171,8 +172,8 @@ fn stop(
     }
     let say = table.get("say").map_or(Ok(String::new()), |item| text(&item, Lesson::MAX_TEXT))?;
     let (question, task) = (question(table)?, task(table, deeds, known)?);
-    let view =
-        table.get("view").map(|item| item.choice(&schema::VIEWS.map(|name| (name, name)))).transpose()?;
+    let views = [&schema::VIEWS.map(|name| (name, name))[..], &[("sequence", "spacetime")]].concat();
+    let view = table.get("view").map(|item| item.choice(&views)).transpose()?;
     let mut stop = Stop { when, name: String::new(), say, view, versus: None, question, task };
     let number = 1 + earlier.iter().filter(|other| kind(other) == kind(&stop)).count();
     let numbered = || Ok(format!("{} {number}", kind(&stop)));

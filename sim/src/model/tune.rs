@@ -9,6 +9,8 @@ use std::fmt;
 pub enum Knob {
     /// A setting, as in a challenge.
     Setting(Tunable),
+    /// The number of nodes with which the cluster begins.
+    Nodes,
     /// The hashed tokens per node.
     Vnodes,
     /// The positions of keys.
@@ -25,6 +27,7 @@ impl Knob {
     /// Every knob that `tune` can name, in the order of their controls.
     pub fn all() -> impl Iterator<Item = Self> {
         Tunable::ALL.map(Self::Setting).into_iter().chain([
+            Self::Nodes,
             Self::Vnodes,
             Self::Keys,
             Self::Tokens,
@@ -37,6 +40,7 @@ impl Knob {
     pub const fn name(self) -> &'static str {
         match self {
             Self::Setting(tunable) => tunable.name(),
+            Self::Nodes => "nodes",
             Self::Vnodes => "vnodes",
             Self::Keys => "keys",
             Self::Tokens => "tokens",
@@ -74,10 +78,18 @@ impl Tune {
     /// Reads names that are separated by commas, spaces or, as in a URL, plus signs.
     ///
     /// # Errors
-    /// A clause about the first unknown name.
+    /// A clause about the first unknown name, or about two that exclude each other.
     pub fn parse(list: &str) -> Result<Self, String> {
         let names = list.split(|letter: char| letter.is_whitespace() || matches!(letter, ',' | '+'));
-        names.filter(|name| !name.is_empty()).map(Knob::named).collect()
+        names.filter(|name| !name.is_empty()).map(Knob::named).collect::<Result<Self, _>>()?.checked()
+    }
+
+    /// This list, unless it has two knobs that exclude each other. The error is a clause.
+    pub(crate) fn checked(self) -> Result<Self, String> {
+        if self.has(Knob::Nodes) && self.has(Knob::Down) {
+            return Err("\"nodes\" and \"down\" cannot be combined; choose one of them".to_owned());
+        }
+        Ok(self)
     }
 
     /// Whether the reader may change this knob.
@@ -95,7 +107,7 @@ impl Tune {
     /// Whether the reader may change something that affects which nodes are a key's replicas.
     #[must_use]
     pub fn moves_replicas(self) -> bool {
-        [Knob::Keys, Knob::Tokens, Knob::Vnodes, Knob::Setting(Tunable::N)]
+        [Knob::Keys, Knob::Tokens, Knob::Nodes, Knob::Vnodes, Knob::Setting(Tunable::N)]
             .into_iter()
             .any(|knob| self.has(knob))
     }

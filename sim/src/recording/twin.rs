@@ -269,7 +269,7 @@ impl Twin {
         run.repeated = super::Repeated {
             has_requests: original.has_scripted_requests(),
             has_actions: original.has_scripted_actions(),
-            has_lesson: original.is_of_lesson(),
+            lesson: original.lesson_subject(),
         };
         if original.head.remembers_messages() {
             run.head.remember_messages();

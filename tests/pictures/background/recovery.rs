@@ -156,7 +156,7 @@ fn a_put_after_a_restart_does_not_skip_the_node() {
 }
 
 #[test]
-fn at_the_topics_second_stop_each_node_has_the_arrow_of_its_heartbeat() {
+fn at_the_lessons_second_stop_each_node_has_the_arrow_of_its_heartbeat() {
     let mut run = Recording::open(ScenarioFile::parse(builtin("gossip").unwrap()).unwrap(), Vec::new());
     run.run_to_end();
     let spot = run.scenario().lesson.as_ref().unwrap().spots(&run)[1].unwrap();

@@ -252,7 +252,7 @@ fn charts_predict_nothing_for_fewer_replicas_than_n() {
 }
 
 #[test]
-fn moving_the_key_of_the_merkle_topic_changes_only_the_hashes_above_its_two_leaves() {
+fn moving_the_key_of_the_merkle_lesson_changes_only_the_hashes_above_its_two_leaves() {
     let file = include_str!("../../../static/scenarios/merkle-repair.toml").replace("ringside = 2", "");
     let hashes = |position: &str| -> std::collections::BTreeSet<String> {
         let drawn = svg("view=merkle at=80ms", &file.replace("cart = 99", position));

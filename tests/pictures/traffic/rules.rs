@@ -16,10 +16,10 @@ use crate::pictures::statement::{Rule, Subject, items};
 
 pub(crate) const RULES: &[Rule] = &[
     ("{} request{}: {} ok, {} stale and {} failed.", |s, said| {
-        Some(counts(s) == [said[0], said[2], said[3], said[4], "0"])
+        Some(counts(s) == [said[0], said[2], said[3], said[4], "0"].map(ungrouped))
     }),
     ("{} request{}: {} ok, {} stale, {} failed and {} pending.", |s, said| {
-        Some(counts(s) == [said[0], said[2], said[3], said[4], said[5]])
+        Some(counts(s) == [said[0], said[2], said[3], said[4], said[5]].map(ungrouped))
     }),
     ("{} failed put{} may have taken effect.", |s, said| {
         Some(said[0].parse() == Ok(ended(s).filter(|(_, end)| end.outcome == OpOutcome::Unknown).count()))
@@ -164,6 +164,10 @@ fn split<'a>(subject: &Subject<'a>) -> Split<'a> {
 fn ended<'a>(subject: &Subject<'a>) -> impl Iterator<Item = (&'a Op, &'a OpEnd)> {
     let position = subject.reading.now.position;
     subject.reading.run.trace().requests().iter().filter_map(move |op| Some((op, op.end_by(position)?)))
+}
+
+fn ungrouped(number: &str) -> String {
+    number.replace(',', "")
 }
 
 /// The numbers of all requests, and of those that are ok, stale, failed and pending.

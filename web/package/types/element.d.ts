@@ -37,7 +37,7 @@ export interface RingsidePlayerAttributes {
   node?: string;
   /** The length of a GIF, such as `8s`. A player ignores it. */
   duration?: string;
-  /** What the reader may change, separated by commas: n, r, w, quorum, versions, read_repair, vnodes, keys, tokens, down. */
+  /** What the reader may change, separated by commas: n, r, w, quorum, versions, read_repair, nodes, vnodes, keys, tokens, down. */
   tune?: string;
   /** Labelled alternatives among which the reader chooses, such as `ONE: r=one; ALL: r=all`. */
   cases?: string;

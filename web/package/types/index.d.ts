@@ -32,6 +32,8 @@ export interface Choices {
   quorum?: "strict" | "sloppy";
   versions?: "dotted" | "last-write-wins";
   read_repair?: "off" | "async" | "blocking";
+  /** The number of nodes with which the cluster begins, up to 50. */
+  nodes?: number;
   vnodes?: number;
   /** Positions on a placed ring, by key. */
   keys?: Record<string, number>;

@@ -3,7 +3,7 @@
 use super::{Cluster, challenge, word};
 use ringside_core::NodeId;
 use ringside_core::order::inserted;
-use ringside_player::{Intent, Press, Tuning};
+use ringside_player::{Count, Intent, Press};
 use ringside_scene::{Fit, Grips, Movable, Point, Size, text};
 use ringside_sim::Recording;
 use ringside_sim::challenge::Choice;
@@ -83,8 +83,8 @@ impl Cluster {
                 "node": matches!(what, Movable::Node(_)),
             }))
         };
-        let settings =
-            tuning.controls().iter().map(challenge::setting).chain(vnodes(tuning, run)).collect::<Json>();
+        let counts = tuning.counts().into_iter().map(|slider| count(&slider, run));
+        let settings = tuning.controls().iter().map(challenge::setting).chain(counts).collect::<Json>();
         let positions: Json = tuning.movable().into_iter().enumerate().filter_map(position).collect();
         Some(json!({
             "settings": settings, "positions": positions, "down": tuning.tune().has(Knob::Down),
@@ -171,14 +171,12 @@ impl Cluster {
     }
 }
 
-/// The slider of the tokens per node, if the reader has one.
-fn vnodes(tuning: &Tuning, run: &Recording) -> Option<Json> {
-    let (all, index) = tuning.vnodes()?;
-    let choices: Json = all.iter().map(|vnodes| json!([vnodes.to_string(), vnodes.to_string()])).collect();
-    let label = run.file().look().words.word("Virtual nodes");
-    Some(
-        json!({ "name": Knob::Vnodes.name(), "label": label, "choices": choices, "chosen": index, "slider": true }),
-    )
+/// The slider of the nodes, or of the tokens per node.
+fn count(count: &Count, run: &Recording) -> Json {
+    let choices: Json =
+        count.values.iter().map(|value| json!([value.to_string(), value.to_string()])).collect();
+    let label = run.file().look().words.word(count.label);
+    json!({ "name": count.knob().name(), "label": label, "choices": choices, "chosen": count.chosen, "slider": true })
 }
 
 fn name_of<'a>(run: &'a Recording, what: &'a Movable) -> &'a str {
@@ -212,6 +210,7 @@ fn value_of(tuner: &Tuner, choices: &Choices, knob: Knob) -> Option<Json> {
                 choice => json!(choice.to_string()),
             }
         }
+        Knob::Nodes => json!(tuner.nodes(choices)),
         Knob::Vnodes => json!(tuner.vnodes(choices)),
         Knob::Keys => Json::Object(inserted(
             tuner.keys(choices).into_iter().map(|(key, at)| (key.to_string(), number(run, at))),
@@ -268,13 +267,14 @@ fn picks(tuner: &Tuner, given: &Map<String, Json>) -> Result<Vec<Pick>, String> 
     Ok(picks)
 }
 
-/// The change of a setting, or of the tokens per node.
+/// The change of a setting, of the nodes, or of the tokens per node.
 fn scalar(knob: Knob, value: &str) -> Result<Pick, String> {
     if let Knob::Setting(tunable) = knob {
         return Ok(Pick::Setting(tunable, value.to_owned()));
     }
-    let vnodes = value.parse().ok().filter(|_| knob == Knob::Vnodes);
-    vnodes
-        .map(Pick::Vnodes)
+    let number: Option<u32> = value.parse().ok();
+    let mut picks = number.into_iter().flat_map(|number| [Pick::Nodes(number), Pick::Vnodes(number)]);
+    picks
+        .find(|pick| pick.knob() == knob)
         .ok_or_else(|| format!("\"{}\" must be such as 8, not {}", knob.name(), text::clipped(value, 40)))
 }

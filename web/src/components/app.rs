@@ -7,7 +7,7 @@ use crate::hooks::{Page, STILL, saved_visit, use_media, use_palette, use_saved_v
 use crate::keys::use_transport_keys;
 use crate::paint::{Frames, Stage};
 use crate::state::route::Look;
-use crate::state::{share, topic};
+use crate::state::{lesson_link, share};
 use gloo_events::EventListener;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -45,9 +45,8 @@ pub(crate) fn App() -> Html {
             }
         });
     }
-    let topic = topic::shown(&page.session());
     // While the page is busy, the URL may be ahead of the session.
-    let is_in_url = page.ui.screen.is_none() && topic.is_none() && !page.handle.busy();
+    let is_in_url = page.ui.screen.is_none() && !page.handle.busy();
     let opened =
         is_in_url.then(|| (Look::of(&page.session()), page.scenario(), page.session().opened_file().clone()));
     let follower = page.clone();
@@ -56,7 +55,12 @@ pub(crate) fn App() -> Html {
             opening::remember(&mut follower.navigation.borrow_mut(), &follower.session());
         }
     });
-    use_effect_with(topic, |topic| topic.as_deref().into_iter().for_each(opening::replace_fragment));
+    let navigation = Rc::clone(&page.navigation);
+    use_effect_with(is_in_url.then(|| lesson_link::of(&page.session())).flatten(), move |step| {
+        if let Some(step) = step {
+            opening::follow_lesson(&mut navigation.borrow_mut(), step);
+        }
+    });
     let title = opening::title(page.mode(), &page.session().recording().scenario().title);
     use_effect_with(title, |title| {
         if let Some(document) = web_sys::window().and_then(|window| window.document()) {

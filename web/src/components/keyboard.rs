@@ -9,14 +9,14 @@ use wasm_bindgen::JsCast;
 use web_sys::{FocusOptions, HtmlElement};
 use yew::prelude::*;
 
-/// Gives the focus to the heading of each new screen, topic, lesson or challenge.
+/// Gives the focus to the heading of each new screen, lesson or challenge.
 #[hook]
 pub(super) fn use_focus_on_heading(page: &Page) {
     let place = (page.mode(), page.scenario());
     let shown = use_mut_ref(|| place.clone());
     use_effect_with(place, move |place| {
         let before = shown.replace(place.clone());
-        // The button that has led to the next lesson or topic also leads through it, so it keeps the focus.
+        // The button that has led to the next lesson also leads through it, so it keeps the focus.
         let goes_on = before.0 == place.0 && find("[data-leads-on]:focus").is_some();
         if let Some(selector) = heading(place.0).filter(|_| before != *place && !goes_on) {
             after_layout(move || focus_in_place(selector));
@@ -27,7 +27,6 @@ pub(super) fn use_focus_on_heading(page: &Page) {
 const fn heading(mode: Mode) -> Option<&'static str> {
     match mode {
         Mode::Screen(Screen::Lessons | Screen::Recap) => Some("main h2"),
-        Mode::Topic => Some(".topic-head h2"),
         Mode::Lesson => Some(".lesson h2"),
         Mode::Challenge => Some(".challenge h2"),
         Mode::Screen(Screen::Editor) | Mode::Playground | Mode::Workbench | Mode::Lecture => None,

@@ -8,6 +8,7 @@ use super::dialogs::{self, drop_target::DropTarget};
 use super::editor::Editor;
 use super::header::{bar::Header, lecture::Lecture};
 use super::lessons::{
+    bar::LessonBar,
     challenge::Challenge,
     index::Index,
     recap::Recap,
@@ -15,7 +16,6 @@ use super::lessons::{
 };
 use super::playground::Playground;
 use super::stage::{narration::Narration, tabs::ViewTabs, views::Theatre};
-use super::topic::{TopicBar, TopicHead, Topics};
 use super::transport::bar::Transport;
 use super::widgets::staggered::Staggered;
 use super::workbench::{self, panels::Panels};
@@ -57,28 +57,20 @@ enum Part {
     Challenge,
     PanelChoice,
     Workbench,
-    TopicHead,
-    TopicList,
-    /// The two above, in a column.
-    TopicColumn,
-    TopicBar,
+    LessonBar,
 }
 
 impl Part {
     const fn all(mode: Mode, width: Width) -> &'static [Self] {
         use Part::{
-            Caption, Challenge, Lesson, PanelChoice, Playground, Stage, Tabs, TopicBar, TopicColumn,
-            TopicHead, TopicList, Transport, Workbench,
+            Caption, Challenge, Lesson, LessonBar, PanelChoice, Playground, Stage, Tabs, Transport, Workbench,
         };
         match (mode, width) {
             // The narrow playground has the tabs among its controls, below the sliders.
             (Mode::Playground, Width::Narrow) => &[Caption, Stage, Playground, Transport],
             (Mode::Playground, _) => &[Tabs, Caption, Stage, Transport, Playground],
-            (Mode::Topic, Width::Narrow) => &[TopicHead, Tabs, Caption, Stage, TopicList, TopicBar],
-            (Mode::Topic, _) => &[Tabs, Caption, Stage, TopicBar, TopicColumn],
-            // A lesson's caption comes and goes. Above the picture, it would move the picture. The lesson has the transport, below its text.
-            (Mode::Lesson, Width::Narrow) => &[Tabs, Stage, Caption, Lesson],
-            (Mode::Lesson, _) => &[Lesson, Tabs, Caption, Stage, Transport],
+            (Mode::Lesson, Width::Narrow) => &[Tabs, Caption, Stage, Lesson, LessonBar],
+            (Mode::Lesson, _) => &[Lesson, Tabs, Caption, Stage, LessonBar],
             (Mode::Challenge, _) => &[Challenge, Tabs, Caption, Stage, Transport],
             (Mode::Workbench, Width::Narrow) => {
                 &[Tabs, Caption, Stage, PanelChoice, Lesson, Workbench, Transport]
@@ -104,10 +96,7 @@ impl Part {
             Self::PanelChoice => (4, html! { <Panels/> }),
             // The workbench's panels have turns of their own.
             Self::Workbench => return html! { <key={key}>{ workbench::panels() }</> },
-            Self::TopicHead => (0, html! { <TopicHead/> }),
-            Self::TopicList => (0, html! { <Topics/> }),
-            Self::TopicColumn => (0, html! { <div class="side"><TopicHead/><Topics/></div> }),
-            Self::TopicBar => (0, html! { <TopicBar/> }),
+            Self::LessonBar => (0, html! { <LessonBar/> }),
         };
         html! { <Staggered {key} {turn}>{ part }</Staggered> }
     }
@@ -120,23 +109,22 @@ pub(super) fn layout(page: &Page, width: Width) -> Html {
     let class = match mode {
         Mode::Screen(screen) => return with_screen(page, screen),
         Mode::Playground | Mode::Lecture => "main story",
-        Mode::Topic => "main story topic",
-        Mode::Lesson if step::pins_picture(page) => "main story taught learning picture-pinned",
-        Mode::Lesson => "main story taught learning",
+        Mode::Lesson if step::pins_picture(page) => "main story learning picture-pinned",
+        Mode::Lesson => "main story learning",
         Mode::Challenge => "main story taught designing",
         Mode::Workbench if is_taught => "main bench taught",
         Mode::Workbench => "main bench",
     };
-    let is_topic_compared = mode == Mode::Topic && page.shows_two_runs();
+    let is_lesson_compared = mode == Mode::Lesson && page.shows_two_runs();
     html! {
-        <div class={classes!("page", is_lecture.then_some("lecture"), is_topic_compared.then_some("topic-compared"))}>
+        <div class={classes!("page", is_lecture.then_some("lecture"), is_lesson_compared.then_some("lesson-compared"))}>
             <Staggered turn=4>if is_lecture { <Lecture/> } else { <Header/> }</Staggered>
             <main {class} data-panel={Panel::shown(page.ui.panel, is_taught).name()}
                 aria-busy={page.handle.busy().then_some("true")}>
                 { for Part::all(mode, width).iter().map(|part| part.html()) }
             </main>
-            // The playground and its topics show no verdicts, and a challenge has its own.
-            if !matches!(mode, Mode::Playground | Mode::Topic | Mode::Challenge) { <Checks/> }
+            // The playground shows no verdicts, and a challenge has its own.
+            if !matches!(mode, Mode::Playground | Mode::Challenge) { <Checks/> }
             { dialogs::open(page) }
             <DropTarget/>
             <Announcer/>

@@ -15,7 +15,6 @@ mod opening;
 mod playground;
 mod scrolling;
 mod stage;
-mod topic;
 mod transport;
 mod widgets;
 mod workbench;

@@ -2,10 +2,11 @@
 
 use crate::handle::{Handle, is_of};
 use crate::hooks::{Page, STILL, is_revisited, media};
+use crate::scenarios;
 use crate::state::navigation::{Arrival, Entry, Navigation, is_aside};
 use crate::state::route::{Look, Route};
 use crate::state::visit::Visit;
-use crate::state::{Depth, Mode, Screen, Ui, UiAction, alias, share, topic};
+use crate::state::{Depth, Mode, Screen, Ui, UiAction, alias, lesson_link, share};
 use ringside_player::{Bookmark, Intent, Past, Seek, Session};
 use ringside_scene::markdown::plain;
 use ringside_sim::ScenarioFile;
@@ -25,6 +26,8 @@ pub(super) fn first_navigation() -> Navigation {
 pub(super) fn first(mut visit: Option<Visit>) -> (Handle, Ui) {
     let resumed = visit.as_mut().and_then(Visit::session);
     let is_lost = visit.is_some() && resumed.is_none();
+    // In a lesson that the URL names, the saved run is the one that the visitor has left for it.
+    let covers_saved_run = resumed.is_some() && lesson_link::is_asked(&fragment());
     let (session, intents) = resumed.unwrap_or_else(|| {
         let (bookmark, notice) = asked();
         let lost =
@@ -41,9 +44,11 @@ pub(super) fn first(mut visit: Option<Visit>) -> (Handle, Ui) {
     let handle = Handle::new(session);
     handle.keep_still(media(STILL));
     intents.into_iter().for_each(|intent| handle.send(intent));
-    open_topic(&handle, &fragment());
+    if covers_saved_run {
+        open_asked(&handle);
+    }
     let mut ui = visit.map(|visit| visit.ui).unwrap_or_default();
-    if is_lost {
+    if is_lost || covers_saved_run {
         // A selection made in another run means nothing in this one.
         ui = Rc::unwrap_or_clone(Rc::new(ui).reduce(UiAction::Opened));
     }
@@ -59,12 +64,6 @@ pub(super) fn follow(
 ) {
     let now = fragment();
     ui.dispatch(UiAction::Screen(Screen::at(&now)));
-    if handle.read().is_topic() || topic::is_asked(&now) {
-        ui.dispatch(UiAction::NewRun);
-    }
-    if !topic::is_asked(&now) {
-        handle.leave_topic();
-    }
     if is_aside(&now) {
         let old = change.dyn_ref::<HashChangeEvent>().map(HashChangeEvent::old_url);
         if let Some(old) = old {
@@ -72,8 +71,7 @@ pub(super) fn follow(
                 .borrow_mut()
                 .step_aside(&alias::resolved(old.find('#').map_or("", |hash| &old[hash..])));
         }
-        handle.send(Seek::Pause);
-        return open_topic(handle, &now);
+        return handle.send(Seek::Pause);
     }
     let is_traversal = change.has_type::<HashChangeEvent>() && is_revisited();
     let entry = if is_traversal { Entry::Revisited } else { Entry::New };
@@ -81,7 +79,7 @@ pub(super) fn follow(
     if arrival == Arrival::RunBehind {
         return;
     }
-    let (bookmark, notice) = asked();
+    let (bookmark, _) = asked();
     if arrival == Arrival::SameRun {
         show_depth(handle, ui, Depth::of(bookmark.is_workbench));
         if !bookmark.shows_guarantees {
@@ -92,40 +90,38 @@ pub(super) fn follow(
     }
     ui.dispatch(UiAction::Opened);
     if !(arrival == Arrival::KeptRun && handle.resume(&bookmark)) {
-        handle.open(bookmark);
-        notice.into_iter().for_each(|notice| handle.send(Intent::Warn(notice)));
+        open_asked(handle);
     }
 }
 
-/// Opens the topic that a fragment asks for, if it asks for one.
-fn open_topic(handle: &Handle, fragment: &str) {
-    match topic::asked(fragment) {
-        Some(Ok(topic)) => handle.send(Intent::Topic(Some(topic))),
-        Some(Err(notice)) => {
-            handle.leave_topic();
-            handle.send(Intent::Warn(notice));
-        }
-        None => {}
+/// Opens a new run of what the URL asks for.
+fn open_asked(handle: &Handle) {
+    let (bookmark, notice) = asked();
+    handle.open(bookmark);
+    notice.into_iter().for_each(|notice| handle.send(Intent::Warn(notice)));
+}
+
+/// Writes a lesson's step and choices into the URL, if that has opened the lesson in this form.
+pub(super) fn follow_lesson(navigation: &mut Navigation, to: &str) {
+    if lesson_link::is_asked(&fragment()) {
+        replace_fragment(to);
+        navigation.rename(to);
     }
 }
 
-/// Switches to the simple layout or the workbench with the current run. A screen or topic that covers the run is closed.
+/// Switches to the simple layout or the workbench with the current run. A screen that covers the run is closed.
 pub(super) fn show_own_run(page: &Page, depth: Depth) {
-    let is_topic = page.session().is_topic();
-    if page.ui.screen.is_some() || is_topic || page.depth() != depth {
+    if page.ui.screen.is_some() || page.depth() != depth {
         add_history_entry();
     }
     page.dispatch(UiAction::Screen(None));
-    if is_topic {
-        page.dispatch(UiAction::NewRun);
-    }
     show_depth(&page.handle, &page.ui.dispatcher(), depth);
 }
 
 /// Goes to the workbench, with the current run. From the playground, it returns to the visitor's own file, if that was left for it.
 pub(super) fn show_workbench(page: &Page) {
     let own_file = page.navigation.borrow().own_file().map(str::to_owned);
-    match own_file.filter(|_| is_playgrounds_run(page)) {
+    match own_file.filter(|_| page.session().is_preloaded()) {
         Some(fragment) => {
             page.navigation.borrow_mut().expect_return();
             go_to_fragment(
@@ -143,15 +139,10 @@ pub(super) fn open_file(page: &Page, file: ScenarioFile) {
     page.handle.open_file(file);
 }
 
-fn is_playgrounds_run(page: &Page) -> bool {
-    let session = page.session();
-    session.behind_topic().unwrap_or(&session).is_preloaded()
-}
-
 /// Goes to the playground. The current run stays if it is the playground's own scenario; otherwise the run that the visitor left
 /// in the playground is restored.
 pub(super) fn show_playground(page: &Page) {
-    if is_playgrounds_run(page) {
+    if page.session().is_preloaded() {
         show_own_run(page, Depth::Story);
     } else {
         page.navigation.borrow_mut().expect_return();
@@ -181,6 +172,9 @@ fn add_history_entry() {
 
 /// The fragment that opens a built-in scenario.
 pub(super) fn link(name: &str, depth: Depth) -> String {
+    if depth == Depth::Story && scenarios::stops(name) > 0 {
+        return lesson_link::to(name);
+    }
     Look::named(depth, None).written("", Some(name))
 }
 
@@ -233,7 +227,7 @@ pub(super) fn remember(navigation: &mut Navigation, session: &Session) {
 }
 
 /// Writes a fragment into the URL, without opening anything or adding a history entry.
-pub(super) fn replace_fragment(fragment: &str) {
+fn replace_fragment(fragment: &str) {
     let url = alias::concealed(fragment);
     if let Some(history) = web_sys::window().and_then(|window| window.history().ok()) {
         // Where a page may not do this, such as in a sandboxed frame, the URL stays as it is.
@@ -261,7 +255,7 @@ pub(super) fn title(mode: Mode, scenario: &str) -> String {
         Mode::Screen(Screen::Recap) => "Ringside: Recap".to_owned(),
         Mode::Screen(Screen::Editor) => "Ringside: Editor".to_owned(),
         Mode::Workbench => format!("Ringside: {about} (Workbench)"),
-        Mode::Playground | Mode::Topic | Mode::Lesson | Mode::Challenge | Mode::Lecture => {
+        Mode::Playground | Mode::Lesson | Mode::Challenge | Mode::Lecture => {
             format!("Ringside: {about}")
         }
     }

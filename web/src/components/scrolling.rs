@@ -1,6 +1,6 @@
 //! When the page scrolls by itself. A window that shows everything never moves.
 
-use super::elements::{find, focus};
+use super::elements::find;
 use crate::hooks::{Page, use_media};
 use crate::paint::after_layout;
 use crate::state::Mode;
@@ -19,14 +19,13 @@ pub(super) fn use_scrolling(page: &Page) {
     let shown = use_mut_ref(|| place.clone());
     use_effect_with(place, move |place| {
         // The first place keeps the position to which the visitor has scrolled while the wasm was loading.
-        if shown.replace(place.clone()) != *place
-            && let Some(window) = web_sys::window()
-        {
-            window.scroll_to_with_x_and_y(0.0, 0.0);
+        // A lesson scrolls by itself, since it goes on to its first question.
+        if shown.replace(place.clone()) != *place && place.0 != Mode::Lesson {
+            show_top();
         }
     });
     let is_sideways = use_media(SIDEWAYS);
-    let fills_window = is_sideways && page.mode() == Mode::Topic && page.shows_two_runs();
+    let fills_window = is_sideways && page.mode() == Mode::Lesson && page.shows_two_runs();
     let filled_window = use_mut_ref(|| false);
     use_effect_with(fills_window, move |&fills| {
         if filled_window.replace(fills) != fills {
@@ -53,13 +52,33 @@ pub(super) fn use_scrolling(page: &Page) {
     );
 }
 
+/// Shows each lesson from its top, and each step with its caption and its question or task. The caption wins if a window has no room for both.
+#[hook]
+pub(super) fn use_step_in_view(page: &Page) {
+    let shown = use_mut_ref(|| None);
+    let step = (page.scenario(), page.session().shown_step(), page.session().playing());
+    use_effect_with(step, move |(name, ..)| {
+        if shown.replace(Some(name.clone())).as_ref() != Some(name) {
+            show_top();
+        }
+        after_layout(|| find(".lesson :is(.choices, .lesson-task)").iter().for_each(show_element));
+        show_picture();
+    });
+}
+
+fn show_top() {
+    if let Some(window) = web_sys::window() {
+        window.scroll_to_with_x_and_y(0.0, 0.0);
+    }
+}
+
 /// The selector of the controls that the caption asks the visitor to use now.
 fn invited_controls(page: &Page) -> Option<&'static str> {
     let session = page.session();
     match page.mode() {
         Mode::Playground => session.invitation().map(|_| SLIDERS),
-        Mode::Topic => session.tuning().map(|_| ".stage-bar"),
-        Mode::Lesson | Mode::Challenge | Mode::Workbench | Mode::Lecture | Mode::Screen(_) => None,
+        Mode::Lesson => session.tuning().map(|_| ".stage-bar"),
+        Mode::Challenge | Mode::Workbench | Mode::Lecture | Mode::Screen(_) => None,
     }
 }
 
@@ -92,21 +111,13 @@ pub(super) fn show_picture() {
 }
 
 /// Brings a part to the top of this window. A document that has the page in a frame does not move.
-pub(super) fn show_at_top(selector: &'static str) {
+fn show_at_top(selector: &'static str) {
     after_layout(move || {
         if let Some((window, part)) = web_sys::window().zip(find(selector)) {
             // A picture that had scrolled too far by a fraction of a pixel would move back when it is pinned.
             window.scroll_by_with_x_and_y(0.0, part.get_bounding_client_rect().top().floor());
         }
     });
-}
-
-/// Scrolls to the list of topics, and gives it the focus.
-pub(super) fn show_topics() {
-    if let Some(heading) = find("#topics") {
-        heading.scroll_into_view();
-        focus("#topics");
-    }
 }
 
 /// A reference for an element that is scrolled into view when it appears.
@@ -120,11 +131,13 @@ pub(super) fn use_revealed() -> NodeRef {
 
 /// Scrolls an element into view, as little as that takes.
 pub(super) fn scroll_into_view(element: &NodeRef) {
-    if let Some(element) = element.cast::<Element>() {
-        let options = ScrollIntoViewOptions::new();
-        options.set_block(ScrollLogicalPosition::Nearest);
-        element.scroll_into_view_with_scroll_into_view_options(&options);
-    }
+    element.cast::<Element>().iter().for_each(show_element);
+}
+
+fn show_element(element: &Element) {
+    let options = ScrollIntoViewOptions::new();
+    options.set_block(ScrollLogicalPosition::Nearest);
+    element.scroll_into_view_with_scroll_into_view_options(&options);
 }
 
 fn window_height() -> f64 {

@@ -30,7 +30,7 @@ pub(super) fn notice(session: &Session, intent: &Intent) -> Option<&'static str>
         Intent::Seek(Seek::End) => is_unfinished.then_some("Busy: simulating up to the end …"),
         Intent::Seek(Seek::AllSteps) => is_unfinished.then_some("Busy: simulating the run …"),
         Intent::Seek(Seek::Stop(number)) => session.is_far(Some(*number)).then_some(ON_THE_WAY),
-        Intent::Seek(Seek::NextStop | Seek::NextSlide) => {
+        Intent::Seek(Seek::NextStop | Seek::NextSlide) | Intent::NextInLesson => {
             (session.lesson().is_some() && session.is_far(None)).then_some(ON_THE_WAY)
         }
         _ => None,

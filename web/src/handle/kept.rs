@@ -21,7 +21,6 @@ impl Handle {
 
     /// Opens the run of a bookmark, and restores the position and view that the bookmark records.
     pub(crate) fn open(&self, bookmark: Bookmark) {
-        self.leave_topic();
         self.leave_counterexample();
         let notice = is_big(bookmark.link.file.setup()).then_some(LAYING_OUT);
         let resume = Intent::Resume(Box::new(bookmark.clone()));
@@ -39,11 +38,10 @@ impl Handle {
         true
     }
 
-    /// Closes the open topic, if any, and returns to the visitor's own run.
-    pub(crate) fn leave_topic(&self) {
-        if self.read().is_topic() {
-            self.send(Intent::Topic(None));
-        }
+    /// Calls `look` with the kept session that the visitor has left last, apart from lessons; `None` if there is none.
+    pub(crate) fn with_run_before_lessons<T>(&self, look: impl FnOnce(&Session) -> T) -> Option<T> {
+        let is_lesson = |session: &&Session| session.lesson().is_some() && session.name().is_some();
+        self.0.kept.borrow().iter().rfind(|session| !is_lesson(session)).map(look)
     }
 
     /// Closes the counterexample on the stage and returns to the visitor's own run. Returns whether there was one to close.

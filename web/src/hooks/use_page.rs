@@ -152,7 +152,6 @@ impl Page {
             _ if let Some(screen) = self.ui.screen => Mode::Screen(screen),
             _ if self.ui.lecture => Mode::Lecture,
             Depth::Explore => Mode::Workbench,
-            Depth::Story if self.session().is_topic() => Mode::Topic,
             Depth::Story if self.session().lesson().is_some() => Mode::Lesson,
             Depth::Story if self.session().challenge().is_some() => Mode::Challenge,
             Depth::Story => Mode::Playground,

@@ -2,9 +2,11 @@
 //! its own. If that is missing or full, nothing is saved.
 
 use super::Page;
+use crate::state::lesson_link;
 use crate::state::visit::{self, Visit};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
+use ringside_player::Session;
 use std::rc::Rc;
 use web_sys::{Storage, Window};
 use yew::prelude::*;
@@ -59,10 +61,11 @@ fn keep(page: &Page) {
     let crashed = root.and_then(|root| root.get_attribute("data-state")).as_deref() == Some("failed");
     let kept = !crashed
         && window.location().hash().is_ok_and(|address| {
-            // Save the visitor's own run rather than a counterexample, which can be found again, or a topic, which the URL names.
+            // Save the visitor's own run rather than a counterexample, which can be found again, or a lesson that the URL names.
+            let write = |own: &Session| visit::write(own, &page.ui, &address);
+            let before = lesson_link::is_asked(&address).then(|| page.handle.with_run_before_lessons(write));
             let session = page.session();
-            let own = session.set_aside().or_else(|| session.behind_topic()).unwrap_or(&session);
-            let text = visit::write(own, &page.ui, &address);
+            let text = before.flatten().unwrap_or_else(|| write(session.set_aside().unwrap_or(&session)));
             store.set_item(NAME, &text).is_ok()
         });
     if kept {

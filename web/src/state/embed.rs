@@ -6,7 +6,7 @@ use ringside_core::Time;
 pub(crate) const CHALLENGE: &str = "challenge";
 
 /// The values of `tune`, each with its label.
-pub(crate) const TUNES: [(&str, &str); 11] = [
+pub(crate) const TUNES: [(&str, &str); 12] = [
     ("r", "R"),
     ("w", "W"),
     ("r,w", "R and W"),
@@ -14,6 +14,7 @@ pub(crate) const TUNES: [(&str, &str); 11] = [
     ("quorum", "sloppy or strict"),
     ("versions", "conflicts"),
     ("read_repair", "read repair"),
+    ("nodes", "the number of nodes"),
     ("vnodes", "virtual nodes"),
     ("keys", "the keys’ positions"),
     ("tokens", "the nodes’ positions"),

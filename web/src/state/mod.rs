@@ -3,6 +3,7 @@
 pub(crate) mod alias;
 pub(crate) mod embed;
 pub(crate) mod file_name;
+pub(crate) mod lesson_link;
 mod mode;
 pub(crate) mod navigation;
 pub(crate) mod offer;
@@ -11,7 +12,6 @@ pub(crate) mod progress;
 pub(crate) mod route;
 pub(crate) mod share;
 mod tabs;
-pub(crate) mod topic;
 mod ui;
 pub(crate) mod visit;
 mod workload;

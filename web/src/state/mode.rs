@@ -3,10 +3,8 @@
 /// The layout of the page: which panels surround the stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Mode {
-    /// Put, get, the quorum, and the topics or the experiments.
+    /// Put, get, the quorum, and the lessons or the experiments.
     Playground,
-    /// The stops of a topic.
-    Topic,
     /// The current step of a lesson.
     Lesson,
     /// The requirements and settings of a design challenge.

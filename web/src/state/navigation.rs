@@ -1,7 +1,7 @@
 //! What routing remembers between two changes of the URL, and which run a new fragment therefore leads to.
 
+use super::Screen;
 use super::route::Route;
-use super::{Screen, topic};
 use std::mem;
 
 /// The routing state that persists between URL changes. `App` owns the only instance.
@@ -9,7 +9,7 @@ use std::mem;
 pub(crate) struct Navigation {
     /// The fragment that opened the run on the page.
     opened: String,
-    /// While a [`Screen`] or a topic is shown, the fragment from which the visitor came. Going back there keeps the run.
+    /// While a [`Screen`] is shown, the fragment from which the visitor came. Going back there keeps the run.
     behind: Option<String>,
     /// Whether the next fragment returns to a kept run, although its history entry is new.
     returns: bool,
@@ -29,7 +29,7 @@ pub(crate) enum Entry {
 /// The run that a fragment leads to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Arrival {
-    /// The run behind a screen or a topic, exactly as it was left.
+    /// The run behind a screen, exactly as it was left.
     RunBehind,
     /// The run on the page, in the layout and the view that the fragment names.
     SameRun,
@@ -41,13 +41,13 @@ pub(crate) enum Arrival {
 
 impl Navigation {
     /// The state of a page that has loaded with this fragment.
-    /// If the fragment names a screen or a topic, the run behind that is the default one, which an empty fragment opens.
+    /// If the fragment names a screen, the run behind that is the default one, which an empty fragment opens.
     pub(crate) fn at(fragment: &str) -> Self {
         let opened = if is_aside(fragment) { "" } else { fragment };
         Self { opened: opened.to_owned(), behind: None, returns: false, own_file: None }
     }
 
-    /// Notes that the visitor has left the fragment `from` for a screen or a topic.
+    /// Notes that the visitor has left the fragment `from` for a screen.
     pub(crate) fn step_aside(&mut self, from: &str) {
         if !is_aside(from) {
             self.behind = Some(from.to_owned());
@@ -88,7 +88,7 @@ impl Navigation {
         self.own_file.as_deref()
     }
 
-    /// Takes the fragment of the run behind a screen or a topic. It is empty if the page has loaded there.
+    /// Takes the fragment of the run behind a screen. It is empty if the page has loaded there.
     pub(crate) fn take_behind(&mut self) -> String {
         self.behind.take().unwrap_or_default()
     }
@@ -96,7 +96,7 @@ impl Navigation {
 
 /// Whether a fragment shows something in place of the visitor's run, which stays behind it.
 pub(crate) fn is_aside(fragment: &str) -> bool {
-    Screen::at(fragment).is_some() || topic::is_asked(fragment)
+    Screen::at(fragment).is_some()
 }
 
 #[cfg(test)]
@@ -122,9 +122,9 @@ mod tests {
     }
 
     #[test]
-    fn a_link_to_the_run_behind_screens_and_topics_keeps_it_once() {
+    fn a_link_to_the_run_behind_screens_keeps_it_once() {
         let mut navigation = Navigation::at(GOSSIP);
-        for from in [GOSSIP, "#lessons", "#topic=cap"] {
+        for from in [GOSSIP, "#lessons", "#recap"] {
             navigation.step_aside(from);
         }
         assert_eq!(navigation.arrive(GOSSIP, Entry::New), Arrival::RunBehind);

@@ -1,4 +1,4 @@
-//! How far the visitor has come in each lesson, and its stored form: a line for each, as `gossip 2` or `gossip done`.
+//! How far the visitor has come in each lesson, and its stored form: a line for each, as `cap 2` or `cap done`.
 
 use crate::scenarios;
 use std::fmt;
@@ -45,7 +45,8 @@ impl Progress {
     /// The essential lesson or challenge to continue with: the first unfinished one, starting at the most recently visited.
     pub(crate) fn next(&self) -> Option<&'static str> {
         let all = [&scenarios::ESSENTIALS[..], &scenarios::CHALLENGES].concat();
-        let recent = self.0.iter().rev().find_map(|(name, _)| all.iter().position(|known| known == name));
+        let place = |name: &str| all.iter().position(|known| *known == scenarios::current(name));
+        let recent = self.0.iter().rev().find_map(|(name, _)| place(name));
         let (before, after) = all.split_at(recent.unwrap_or(0));
         after.iter().chain(before).copied().find(|name| self.of(name) != Some(Reached::Done))
     }
@@ -80,22 +81,23 @@ mod tests {
         assert_eq!(progress.of("pending-replica"), Some(Reached::Step(2)));
         progress.note("latency-and-staleness", Reached::Step(1));
         assert_eq!(progress.of("latency-and-staleness"), Some(Reached::Done));
+        assert_eq!(Progress::read("cap done\ngossip 2\n").next(), Some("gossip-spreads"));
     }
 
     #[test]
     fn the_course_goes_on_after_the_most_recent_essential_and_then_with_those_skipped() {
         let mut progress = Progress::default();
-        assert_eq!(progress.next(), Some("hash-ring"));
+        assert_eq!(progress.next(), Some("scaling-out"));
         progress.note("merkle-repair", Reached::Step(2));
         progress.note("unknown", Reached::Step(1));
         assert_eq!(progress.next(), Some("merkle-repair"));
         progress.note("merkle-repair", Reached::Done);
         progress.note("merkle-repair", Reached::Step(1));
-        assert_eq!(progress.next(), Some("gossip"), "a second look undoes nothing");
-        progress.note("gossip", Reached::Done);
+        assert_eq!(progress.next(), Some("gossip-spreads"), "a second look undoes nothing");
+        progress.note("gossip-spreads", Reached::Done);
         assert_eq!(progress.next(), Some("design-cart"));
         scenarios::CHALLENGES.iter().for_each(|name| progress.note(name, Reached::Done));
-        assert_eq!(progress.next(), Some("hash-ring"));
+        assert_eq!(progress.next(), Some("scaling-out"));
         scenarios::ESSENTIALS.iter().for_each(|name| progress.note(name, Reached::Done));
         assert_eq!(progress.next(), None);
     }

@@ -46,7 +46,7 @@ pub(crate) struct Route {
     pub(crate) picked: Vec<usize>,
     /// The settings of the right side of a comparison, as they are written.
     pub(crate) versus: Option<String>,
-    /// The settings of a challenge, as they are written.
+    /// The settings of a challenge or the choices of a lesson, as they are written.
     pub(crate) tune: Option<String>,
     /// A sentence about a part that could not be read.
     pub(crate) notice: Option<String>,
@@ -63,6 +63,10 @@ impl Route {
         for part in copied::fragment(&without_keys(fragment)).split('&').filter(|part| !part.is_empty()) {
             match part.split_once('=') {
                 Some(("s", name)) => route.scenario = Some(name.to_owned()),
+                Some(("topic", name)) => {
+                    route.read_lesson(name);
+                    depth = depth.or(Some(Depth::Story));
+                }
                 Some((alias::PART, _)) => route.notice = Some(UNKNOWN_ALIAS.to_owned()),
                 Some((name, value)) if route.read_number(name, value) => {}
                 Some(("on", "ring")) => route.on_ring = true,
@@ -106,6 +110,17 @@ impl Route {
         route.depth =
             depth.unwrap_or_else(|| if is_challenge { Depth::Story } else { Look::usual(name).depth });
         route
+    }
+
+    /// Reads the name of a built-in lesson, which opens at its beginning unless a stop follows.
+    fn read_lesson(&mut self, name: &str) {
+        if scenarios::stops(name) == 0 {
+            let course = scenarios::ESSENTIALS.join(", ");
+            self.notice = Some(format!("There is no lesson “{}”. The course has: {course}.", clipped(name)));
+            return;
+        }
+        self.scenario = Some(name.to_owned());
+        self.stop = self.stop.or(Some(scenarios::first_step(name)).filter(|step| *step > 0));
     }
 
     /// Reads a part whose value is a number, a time or a list of numbers. Returns whether `name` is that of such a part.

@@ -15,7 +15,7 @@ thread_local! {
 
 /// Remembers what is on the page, for [`last_shown`].
 pub(crate) fn remember(session: &Session) {
-    SHOWN.set(Some(session.behind_topic().unwrap_or(session).bookmark()));
+    SHOWN.set(Some(session.bookmark()));
 }
 
 /// The URL fragment that opens the run last shown; `None` if there was none.

@@ -154,6 +154,7 @@ pub(crate) fn write(session: &Session, ui: &Ui, address: &str) -> String {
     for answer in session.answers().all() {
         match answer {
             Answer::Choice(stop, choice) => line("answer", &format!("{stop} {choice}")),
+            Answer::Shown(stop, choice) => line("shown", &format!("{stop} {choice}")),
             Answer::Pick(stop, node, count) => line("pick", &format!("{stop} {} {count}", node.0)),
             Answer::Reset => {}
         }
@@ -199,6 +200,10 @@ fn choose(visit: &mut Visit, name: &str, value: &str) -> Option<()> {
         "selected-request" => ui.selection.request = Some(RequestId(value.parse().ok()?)),
         "selected-message" => ui.selection.message = Some(MessageId(value.parse().ok()?)),
         "selected-key" => ui.selection.key = Some(Key::new(value)),
+        "shown" => {
+            let (stop, choice) = value.split_once(' ')?;
+            visit.answers.take(Answer::Shown(stop.parse().ok()?, choice.parse().ok()?));
+        }
         "answer" | "pick" => read_answer(&mut visit.answers, value)?,
         _ => return None,
     }

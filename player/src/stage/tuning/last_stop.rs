@@ -1,5 +1,5 @@
 //! The last stop of a lesson with a `tune`: a still of the lesson's story under the reader's choices. The run stays as it is, and
-//! the choices end when the clock moves, unless a topic keeps them.
+//! the choices end when the clock moves, unless the page keeps them.
 
 use super::{Moment, Tuning};
 use ringside_scene::{Landmark, Presentation, Scene, Selection, StageView, Story, View};

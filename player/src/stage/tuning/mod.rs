@@ -3,9 +3,11 @@
 //!
 //! Each choice repeats the original story, and a `Landmark` finds the corresponding moment.
 
+mod count;
 mod figure;
 mod last_stop;
 
+pub use count::Count;
 pub(crate) use figure::Retold;
 pub(crate) use last_stop::LastStop;
 
@@ -150,17 +152,10 @@ impl Tuning {
         controls
     }
 
-    /// The numbers of tokens per node that the reader may choose, and the index of the chosen one; `None` without that choice.
+    /// The sliders of nodes and of tokens per node that the reader has.
     #[must_use]
-    pub fn vnodes(&self) -> Option<(Vec<u32>, usize)> {
-        let chosen = self.tuner.vnodes(&self.choices);
-        let mut all = self.tune.has(Knob::Vnodes).then(|| self.tuner.doublings())?;
-        // A script may choose any number.
-        let index = all.binary_search(&chosen).unwrap_or_else(|index| {
-            all.insert(index, chosen);
-            index
-        });
-        Some((all, index))
+    pub fn counts(&self) -> Vec<Count> {
+        Count::all(&self.tuner, &self.choices, self.tune)
     }
 
     /// The keys and nodes that the reader may move, each with its whole position.

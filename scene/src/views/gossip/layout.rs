@@ -28,6 +28,8 @@ const HEADLINE_HEIGHT: f64 = 46.0;
 const LEGEND_HEIGHT: f64 = 20.0;
 /// The margin around the ring for the circles of its nodes.
 const DISC_MARGIN: f64 = 22.0;
+/// The margin around the ring for the circles of its nodes, their bars and one name.
+const BARS_MARGIN: f64 = 38.0;
 /// The space between a node's circle and its card, and at the edges of the drawing.
 const GAP: f64 = 6.0;
 /// The margins around the ring that are tried, in order: the height kept for a headline above the ring, and the space on either
@@ -84,6 +86,15 @@ impl Layout {
     fn without_cards(scene: &Scene<'_>, size: Size) -> Self {
         let bar = Size::new(DISC_MARGIN, DISC_MARGIN * 1.5);
         Self::around(scene, Self::fitted(scene, size, HEADLINE_HEIGHT, bar, 1.5))
+    }
+
+    /// The layout of a narrow picture whose lower part has a curve. The ring has no legend then, and needs only the room of its bars.
+    pub(super) fn above_curve(scene: &Scene<'_>, size: Size) -> Self {
+        let head = if scene.presentation.bare { 0.0 } else { HEADLINE_HEIGHT };
+        let height = size.height - head;
+        let radius = (height.min(size.width) / 2.0 - BARS_MARGIN).clamp(GAP, RADIUS_FOR_HEADLINE - 1.0);
+        let centre = Point::new(size.width / 2.0, head + height / 2.0);
+        Self::around(scene, Dial::around(&scene.view, size, centre, radius))
     }
 
     /// The layout for the tables of two nodes. Each table is beside its node if it fits, preferably around the ring that the

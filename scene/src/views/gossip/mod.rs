@@ -3,7 +3,7 @@
 //!
 //! The nodes are on a ring, with a card beside each, arrows between them, a headline in the middle and a legend at the bottom.
 //! When space is short, the ring shrinks and the headline moves above it. Next the cards lose detail, and finally each card is
-//! replaced by a short bar.
+//! replaced by a short bar. A join in a large cluster has a `curve` beside the ring.
 //!
 //! A scenario that shows only gossip opens with the whole tables of heartbeat counters of two nodes instead (see `opening`).
 
@@ -11,6 +11,7 @@ pub mod rumour;
 
 mod arrows;
 mod card;
+mod curve;
 mod layout;
 mod opening;
 mod picture;
@@ -82,7 +83,10 @@ fn moving(scene: &Scene<'_>, canvas: &mut Canvas) {
 fn discs(scene: &Scene<'_>, size: Size) -> Vec<Disc> {
     let layout = match Opening::of(scene) {
         Some(opening) => opening.layout(size),
-        None => Layout::of(scene, size),
+        None => match Picture::of(scene, size) {
+            Some(picture) => picture.into_layout(),
+            None => Layout::of(scene, size),
+        },
     };
     layout.dial.discs()
 }

@@ -5,6 +5,7 @@
 
 use super::arrows::Arrows;
 use super::card::{Card, CardStyle};
+use super::curve::Curve;
 use super::layout::Layout;
 use super::words::threshold;
 use crate::draw::canvas::Canvas;
@@ -38,11 +39,24 @@ pub(super) struct Picture<'a> {
     view: &'a View<'a>,
     beliefs: Suspicion,
     layout: Layout,
+    curve: Option<(Curve, Rect)>,
 }
 
 impl<'a> Picture<'a> {
     pub(super) fn of(scene: &'a Scene<'a>, size: Size) -> Option<Self> {
-        Some(Self { view: &scene.view, beliefs: Suspicion::of(scene)?, layout: Layout::of(scene, size) })
+        let beliefs = Suspicion::of(scene)?;
+        let (layout, curve) = match Curve::of(scene, &beliefs).zip(Curve::divide(size)) {
+            Some((curve, (ring, room))) if is_narrow(size) => {
+                (Layout::above_curve(scene, ring), Some((curve, room)))
+            }
+            Some((curve, (ring, room))) => (Layout::of(scene, ring), Some((curve, room))),
+            None => (Layout::of(scene, size), None),
+        };
+        Some(Self { view: &scene.view, beliefs, layout, curve })
+    }
+
+    pub(super) fn into_layout(self) -> Layout {
+        self.layout
     }
 
     pub(super) fn still(&self, canvas: &mut Canvas) {
@@ -56,6 +70,9 @@ impl<'a> Picture<'a> {
             let others = self.view.setup().nodes().filter(|node| !is_observer(node));
             others.for_each(|node| self.draw_condition(node, style, canvas));
         }
+        if let Some((curve, room)) = &self.curve {
+            curve.draw(self.view, *room, canvas);
+        }
         if self.layout.style.is_none() {
             canvas.need_height(canvas.size().width.min(WIDTH_FOR_CARDS) * 1.3);
         } else if dial.orbit < ROOMY_RADIUS && !is_narrow(canvas.size()) {
@@ -65,10 +82,24 @@ impl<'a> Picture<'a> {
         let placer = canvas.placer();
         placer.take_band(if self.layout.style.is_some() { ring } else { ring.grown(dial.disc + SPOKE) }, 0.0);
         self.layout.reserve_slots_and_headline(placer);
+        if self.layout.style.is_none() && !node::is_named(self.view, self.beliefs.member, dial.disc) {
+            self.name_member(canvas);
+        }
+    }
+
+    /// Names the watched member beside its circle, which is too small for the name.
+    fn name_member(&self, canvas: &mut Canvas) {
+        let dial = &self.layout.dial;
+        let member = self.beliefs.member;
+        let name = Label::new(self.view.name(member), Lettering::plain(13.0).bold().halo(), Ink::Text);
+        let beyond_spokes = Circle::new(dial.node(member), dial.disc + SPOKE + 4.0);
+        canvas.place(&name, |placer, size| {
+            placer.first_free(placer.around(beyond_spokes, dial.direction(member), size).take(3))
+        });
     }
 
     pub(super) fn moving(&self, canvas: &mut Canvas) {
-        let Self { view, beliefs, layout } = self;
+        let Self { view, beliefs, layout, .. } = self;
         headline(canvas, layout.headline, &beliefs.headline(view));
         let reports = beliefs.reports(view);
         for observer in

@@ -1,6 +1,7 @@
 //! The headline, the caption and the text alternative of the Gossip view.
 
 use super::MOST_LISTED;
+use super::curve::Curve;
 use super::opening::Opening;
 use crate::View;
 use crate::facts::news::{Fanout, News, out_of_reach};
@@ -77,7 +78,13 @@ pub(crate) fn headline(scene: &Scene<'_>) -> Option<[String; 2]> {
 }
 
 pub(crate) fn caption(scene: &Scene<'_>) -> Option<Sentence> {
-    Some(caption_for(&scene.view, &Suspicion::of(scene)?))
+    let beliefs = Suspicion::of(scene)?;
+    let mut caption = caption_for(&scene.view, &beliefs);
+    if let Some(rounds) = Curve::of(scene, &beliefs).and_then(|curve| curve.complete()) {
+        caption.rest =
+            format!("The news reached the last of them in round {rounds}. {}", self::rounds(&scene.view));
+    }
+    Some(caption)
 }
 
 /// The caption of any view while a suspicion is the story's subject.
@@ -166,6 +173,11 @@ pub(super) fn describe(scene: &Scene<'_>) -> Vec<String> {
     let member = view.name(beliefs.member);
     let separator = if beliefs.spread(view, member).is_some() { " " } else { ". " };
     let mut lines = vec![format!("{}.", beliefs.summary(view).join(separator))];
+    if let Some(counts) = Curve::of(scene, &beliefs).map(|curve| curve.counts()).filter(|all| !all.is_empty())
+    {
+        let counts: Vec<String> = counts.iter().take(MOST_LISTED).map(usize::to_string).collect();
+        lines.push(format!("Nodes that knew after each round: {}.", counts.join(", ")));
+    }
     if let Some(news) = beliefs.news {
         let told = news.told(view.trace(), beliefs.member, view.position).into_iter().take(MOST_LISTED);
         let ends = told.map(|message| [message.envelope.from, message.envelope.to].map(|end| view.name(end)));

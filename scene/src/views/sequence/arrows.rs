@@ -184,7 +184,10 @@ pub(super) fn loss<'a>(view: &View<'a>, position: u64) -> Option<Arrow<'a>> {
 fn own_response<'a>(view: &View<'a>, op: &Op) -> Option<Arrow<'a>> {
     let (node, since) = view.coordinator(op)?;
     // A coordinator that is not a replica may still count later, when it stores a hint as a fallback node.
-    let mut moments = [since].into_iter().chain(op.hinted.iter().map(|(_, stored)| *stored));
+    let usual = [since].into_iter().chain(op.hinted.iter().map(|(_, stored)| *stored));
+    // It may also become a replica during the request, when the ring changes.
+    let later = op.end.iter().filter(|end| end.replies.contains(&node)).flat_map(|end| since..=end.position);
+    let mut moments = usual.chain(later);
     let counted = moments.find(|position| is_counted(view.trace(), *position, op.request, node))?;
     Some(Arrow {
         role: Role::Counted,

@@ -62,7 +62,7 @@ impl Summary {
 impl<'v, 'a> Count<'v, 'a> {
     pub(super) fn of(scene: &Scene<'_>, view: &'v View<'a>) -> Self {
         let run = view.recording;
-        let may_go_on = !run.is_of_lesson() && view.close_up().is_none();
+        let may_go_on = !run.leaves_workloads_to_lesson() && view.close_up().is_none();
         let is_cut = may_go_on && has_more_to_send(run, view.position, view.snapshot.at);
         let is_open = is_cut || may_go_on && run.is_under_load(view.position) && final_count(view).is_none();
         let failing = |side: &View<'_>| {

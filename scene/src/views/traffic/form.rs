@@ -77,11 +77,11 @@ impl Shape {
     /// The shape of a row with this trend, if there is room. A flat row of a story that cannot change is only its numbers.
     pub(super) const fn of(rows: Rows, row: Row, trend: Trend) -> Self {
         match (rows, row, trend) {
-            (Rows::Table, ..) | (Rows::Chosen(_), _, Trend::Zero) | (_, Row::Latency(_), Trend::Zero) => {
-                Self::Absent
-            }
+            (Rows::Table, ..)
+            | (Rows::Latencies | Rows::Chosen(_), _, Trend::Zero)
+            | (_, Row::Latency(_), Trend::Zero) => Self::Absent,
             (Rows::Chosen(_), _, Trend::Flat) => Self::Line,
-            (Rows::All | Rows::Chosen(_), ..) => Self::Plot,
+            (Rows::Latencies | Rows::All | Rows::Chosen(_), ..) => Self::Plot,
         }
     }
 
@@ -187,6 +187,7 @@ impl Spare {
 pub(super) fn full_height(rows: Rows) -> f64 {
     let shapes = match rows {
         Rows::Table => [Shape::Absent; 3],
+        Rows::Latencies => [Shape::Plot, Shape::Plot, Shape::Absent],
         Rows::All => [Shape::Plot; 3],
         Rows::Chosen(survey) => [0, 1, 2].map(|index| Shape::of(rows, Row::ALL[index], survey.trends[index])),
     };

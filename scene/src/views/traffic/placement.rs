@@ -91,7 +91,7 @@ pub(crate) fn is_in_figure(
     asked: Option<StageView>,
 ) -> bool {
     has_workload(recording)
-        && !recording.is_of_lesson()
+        && !recording.leaves_workloads_to_lesson()
         && !presentation.bare
         && asked.is_none_or(StageView::draws_traffic)
 }

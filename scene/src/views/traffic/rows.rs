@@ -57,7 +57,7 @@ impl<'p, 'a> Plots<'p, 'a> {
         // A bar that has just begun may reach higher than it will in the end, so a chosen survey still needs the peaks so far.
         let survey = |view: &View<'_>, series: &Series| match rows {
             Rows::Chosen(whole) => whole.and(Survey::of_peaks(series)),
-            Rows::Table | Rows::All => Survey::of(view, series),
+            Rows::Table | Rows::Latencies | Rows::All => Survey::of(view, series),
         };
         let opposite = scene.opposite.and_then(|other| Some(survey(other, &Series::of(other, Some(view))?)));
         let survey = opposite.into_iter().fold(survey(view, &series), Survey::and);
@@ -71,7 +71,7 @@ impl<'p, 'a> Plots<'p, 'a> {
             let has_numbers = trend != Trend::Zero && (self.writes_latencies || row == Row::StaleCopies);
             WantedRow {
                 shape: Shape::of(self.rows, row, trend),
-                varies: trend == Trend::Varying,
+                varies: trend == Trend::Varying || self.rows == Rows::Latencies && row != Row::StaleCopies,
                 has_numbers,
             }
         })

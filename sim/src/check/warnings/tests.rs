@@ -152,7 +152,10 @@ fn nothing_is_missed_in_what_is_built_in() {
     for (name, file) in builtins() {
         let mut recording = Recording::open(ScenarioFile::parse(file).unwrap(), Vec::new());
         recording.run_to_end();
-        assert_eq!(at_end(&recording), [""; 0], "{name}");
+        let mut warnings = at_end(&recording);
+        // Overload is what that lesson is about.
+        warnings.retain(|warning| name != "scaling-out" || !warning.contains("failed because of overload"));
+        assert_eq!(warnings, [""; 0], "{name}");
     }
 }
 

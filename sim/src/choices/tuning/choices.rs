@@ -11,6 +11,8 @@ use std::collections::BTreeMap;
 pub enum Pick {
     /// A setting, with its value as a file writes it.
     Setting(Tunable, String),
+    /// The number of nodes with which the cluster begins.
+    Nodes(u32),
     /// The hashed tokens per node.
     Vnodes(u32),
     /// The position of a key.
@@ -29,6 +31,7 @@ impl Pick {
     pub const fn knob(&self) -> Knob {
         match self {
             Self::Setting(tunable, _) => Knob::Setting(*tunable),
+            Self::Nodes(_) => Knob::Nodes,
             Self::Vnodes(_) => Knob::Vnodes,
             Self::Key(..) => Knob::Keys,
             Self::Token(..) => Knob::Tokens,
@@ -45,6 +48,7 @@ pub struct Choices {
     /// The other choices apply on top of this case.
     pub(super) case: Option<usize>,
     pub(super) settings: BTreeMap<Tunable, Choice>,
+    pub(super) nodes: Option<u32>,
     pub(super) vnodes: Option<u32>,
     pub(super) keys: BTreeMap<Key, u64>,
     pub(super) tokens: BTreeMap<NodeId, u64>,
@@ -71,6 +75,7 @@ impl Choices {
             self.settings.iter().map(|(tunable, choice)| Pick::Setting(*tunable, choice.to_string()));
         let case = self.case.map(Pick::Case).into_iter();
         case.chain(settings)
+            .chain(self.nodes.map(Pick::Nodes))
             .chain(self.vnodes.map(Pick::Vnodes))
             .chain(self.keys.iter().map(|(key, position)| Pick::Key(key.clone(), *position)))
             .chain(self.tokens.iter().map(|(node, position)| Pick::Token(*node, *position)))

@@ -20,6 +20,7 @@
 
 mod cases;
 mod choices;
+mod nodes;
 mod outage;
 mod settings;
 #[cfg(test)]

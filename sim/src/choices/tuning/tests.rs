@@ -116,11 +116,66 @@ fn positions_are_read_in_the_units_of_the_file() {
 }
 
 #[test]
+fn another_number_of_nodes_gives_the_run_of_the_file_with_that_number() {
+    let story = |nodes: u32, joiner: &str| {
+        format!(
+            "cluster = {{ nodes = {nodes}, anti_entropy = 'off' }}
+            data = {{ hat = 'red' }}
+            step = [{PUT}, {{ join = '{joiner}' }}, {{ slow = {{ node = '{joiner}', factor = 2 }} }}, {{ crash = 'B' }},
+                {{ get = {{ key = 'hat' }} }}, {{ get = {{ key = 'cart', via = '{joiner}' }} }}]"
+        )
+    };
+    for (nodes, own, then) in [(3, "F", "D"), (8, "F", "I"), (3, "new", "new"), (12, "new", "new")] {
+        let five = tuner(&story(5, own));
+        let told = five.tell(&chosen(&five, &[Pick::Nodes(nodes)]).unwrap()).unwrap();
+        let written = tuner(&story(nodes, then));
+        assert_eq!(told.run().setup(), written.original().run().setup());
+        assert_eq!(told.run().digest(), written.original().run().digest(), "{nodes} nodes, and {then}");
+    }
+}
+
+#[test]
+fn added_nodes_take_no_name_that_is_in_use_and_other_choices_apply_to_them_too() {
+    let named = tuner(&format!("cluster = {{ nodes = ['db', 'B', 'x'] }}\nstep = [{PUT}]"));
+    let choices = chosen(&named, &[Pick::Nodes(5), Pick::Vnodes(2), setting(Tunable::W, "3")]).unwrap();
+    let told = named.tell(&choices).unwrap();
+    let setup = told.run().setup();
+    assert_eq!((setup.names.join(" ").as_str(), setup.vnodes, setup.config.w), ("db B x A C", 2, 3));
+}
+
+#[test]
+fn no_number_of_nodes_lacks_a_replica_or_a_node_that_a_step_names() {
+    for (file, fewest, why) in [
+        (format!("cluster = {{ nodes = 11 }}\nstep = [{PUT}]"), 3, "not 2, since N is 3"),
+        ("step = [{ crash = 'D' }, { join = 'F' }]".to_owned(), 4, "not 3, since a step names D"),
+        ("cluster = { n = 1, r = 1, w = 1 }".to_owned(), 1, "from 1 to 50, not 0"),
+    ] {
+        let tuner = tuner(&file);
+        let counts = tuner.node_counts();
+        assert_eq!([counts.first(), counts.last()], [Some(&fewest), Some(&50)], "{file}");
+        assert!(counts.contains(&tuner.nodes(&Choices::default())), "{file}");
+        let refused = chosen(&tuner, &[Pick::Nodes(fewest - 1)]).unwrap_err();
+        assert!(refused.ends_with(why), "{refused}");
+        assert!(chosen(&tuner, &[Pick::Nodes(51)]).unwrap_err().ends_with("to 50, not 51"));
+    }
+}
+
+#[test]
+fn the_number_of_nodes_is_not_combined_with_the_nodes_that_crash() {
+    let listed = Tune::parse("down, nodes").unwrap_err();
+    assert!(listed.contains("cannot be combined"), "{listed}");
+    assert_eq!(chosen(&tuner(""), &[Pick::Nodes(9), Pick::Down(vec![NodeId(1)])]), Err(listed));
+}
+
+#[test]
 fn a_choice_that_cannot_work_says_what_to_write() {
     for (file, knob, wanted) in [
         ("", Knob::Keys, "write ring = { tokens"),
         ("ring = { tokens = { A = 10, B = 40, C = 70 } }", Knob::Keys, "write keys = { cart = 25 }"),
         ("", Knob::Tokens, "write ring = { tokens"),
+        (PLACED, Knob::Nodes, "remove \"tokens\""),
+        ("cluster = { racks = { r1 = ['A', 'B'] } }", Knob::Nodes, "without racks or datacenters"),
+        ("cluster = { nodes = 51 }", Knob::Nodes, "at most 50 nodes"),
         (PLACED, Knob::Vnodes, "remove \"tokens\""),
         ("cluster = { vnodes = { A = 2 } }", Knob::Vnodes, "write one number"),
         ("step = [{ set = { r = 1 } }]", Knob::Setting(Tunable::R), "a step sets it; set it in [cluster]"),

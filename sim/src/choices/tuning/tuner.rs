@@ -18,7 +18,7 @@ use ringside_core::{Key, NodeId};
 const MOST_VNODES: u32 = 256;
 const MOST_TOKENS: usize = 16_384;
 
-/// A scenario's run (its *story*), which a reader can repeat with other settings, ring positions or crashed nodes.
+/// A scenario's run (its *story*), which a reader can repeat with other settings, nodes, ring positions or crashes.
 #[derive(Clone, Debug)]
 pub struct Tuner {
     original: Telling,
@@ -112,7 +112,7 @@ impl Tuner {
     /// # Errors
     /// A clause that says why [`ScenarioFile::lesson_tune`] does not work with that story.
     pub fn of_lesson(file: &ScenarioFile) -> Result<Self, String> {
-        let tuner = Self::new(Recording::open(file.as_topic(), Vec::new()))?;
+        let tuner = Self::new(Recording::open(file.without_offers(), Vec::new()))?;
         file.lesson_tune().knobs().try_for_each(|knob| tuner.check(knob, None))?;
         Ok(tuner)
     }
@@ -132,7 +132,7 @@ impl Tuner {
         let is_compared = |key: &str| {
             key == knob.name()
                 || knob == Knob::Tokens && key == "vnodes"
-                || matches!(knob, Knob::Tokens | Knob::Vnodes) && key == "partitioning"
+                || matches!(knob, Knob::Tokens | Knob::Nodes | Knob::Vnodes) && key == "partitioning"
         };
         if versus.is_some_and(|versus| versus.keys().any(is_compared)) {
             return Err(format!(
@@ -181,6 +181,7 @@ impl Tuner {
                         ))
                     })
             }
+            Knob::Nodes => self.obstacle_to_nodes(),
             Knob::Vnodes if options.tokens().next().is_some() => {
                 Some("needs hashed tokens; remove \"tokens\" from [ring]".to_owned())
             }
@@ -226,6 +227,7 @@ impl Tuner {
             self.check(pick.knob(), None)?;
             self.take(&mut choices, pick)?;
         }
+        choices.picks().map(|pick| pick.knob()).collect::<Tune>().checked()?;
         // Nodes may swap their places, so only the result must be a valid ring.
         self.placed(&choices)?;
         Ok(choices)
@@ -243,6 +245,7 @@ impl Tuner {
                 choices.case = Some(index);
                 self.settle(choices)?;
             }
+            Pick::Nodes(count) => self.set_nodes(choices, count)?,
             Pick::Vnodes(vnodes) if !(1..=Setup::MAX_VNODES).contains(&vnodes) => {
                 return Err(format!("\"vnodes\" is a number from 1 to {}, not {vnodes}", Setup::MAX_VNODES));
             }
@@ -280,6 +283,11 @@ impl Tuner {
     pub fn tell(&self, choices: &Choices) -> Result<Telling, String> {
         if !self.differs(choices) {
             return Ok(self.original.clone());
+        }
+        if let Some(count) = choices.nodes {
+            let resized = Self::new(Recording::open(self.file_with_nodes(count), Vec::new()))?;
+            return Self { cases: self.cases.clone(), ..resized }
+                .tell(&Choices { nodes: None, ..choices.clone() });
         }
         let file = self.placed(choices)?;
         let versus = self.versus(choices, &file)?;

@@ -83,6 +83,7 @@ const LABELS: &[&str] = &[
     "Suspicion of {node}", "Suspicion of {node} (phi)", "was {hash}", "missing", "{n} hashes", "key list", "request",
     // The Gossip and Members views.
     "{node} is down", "restarted", "knows", "threshold {phi}", "timeout {time}", "actual",
+    "Nodes that know", "round", "All know after one round", "All know after {n} rounds",
     "heartbeat {n}", "phi {phi}", "usual gap {time}", "suspects {node}", "suspects", "{node}’s table",
     "{first} to {last}; rows: observers, columns: observed",
     // The Datacenters view.
@@ -187,6 +188,7 @@ pub fn controls_to_tune(tune: Tune) -> Vec<&'static str> {
             Knob::Setting(Tunable::ReadRepair) => {
                 &["Read repair", "Off", "After the answer", "Before the answer"]
             }
+            Knob::Nodes => &["Nodes"],
             Knob::Vnodes => &["Virtual nodes"],
             Knob::Tokens if tune.has(Knob::Keys) => &[],
             Knob::Keys | Knob::Tokens => &["Position of {name}"],

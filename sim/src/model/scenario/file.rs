@@ -107,8 +107,7 @@ impl ScenarioFile {
     }
 
     /// A copy whose lesson has no questions and no tasks.
-    #[must_use]
-    pub fn as_topic(&self) -> Self {
+    pub(crate) fn without_offers(&self) -> Self {
         self.edited(|scenario| {
             for stop in scenario.lesson.iter_mut().flat_map(|lesson| &mut lesson.stops) {
                 stop.question = None;

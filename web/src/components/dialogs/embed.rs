@@ -35,7 +35,8 @@ pub(crate) fn embed_button(page: &Page) -> Html {
 #[function_component]
 pub(crate) fn Embed() -> Html {
     let page = use_page();
-    let source = use_memo((), |()| Source { figure: page.session().figure_of_topic(), page: page.clone() });
+    let source =
+        use_memo((), |()| Source { figure: page.session().figure_of_last_stop(), page: page.clone() });
     // The view and the controls are `None` until the author chooses, since their defaults depend on the offer and on `tune`.
     let picked_view = use_state_eq(|| None);
     let picked_controls = use_state_eq(|| (page.mode() == Mode::Challenge).then_some(CHALLENGE));
@@ -76,7 +77,7 @@ pub(crate) fn Embed() -> Html {
     let about = if is_challenge {
         "Readers get the challenge unsolved, whatever settings you have tried."
     } else if source.figure.is_some() {
-        "Readers get the figure on which this topic ends, without your choices."
+        "Readers get the figure on which this lesson ends, without your choices."
     } else if view == StageView::WHAT_IF.name() {
         "Readers see the worst case for these settings, and not what your nodes hold."
     } else if tuned.is_some() {
@@ -125,7 +126,7 @@ fn snippets(session: &Session, offer: &Offer, line: &PlayerLine) -> [Html; 2] {
     [above, below]
 }
 
-/// What the dialog embeds: the figure on which a topic ends, or else the run on the page.
+/// What the dialog embeds: the figure of a lesson's last stop, or else the run on the page.
 struct Source {
     page: Page,
     figure: Option<Session>,
@@ -171,7 +172,7 @@ fn use_offer(source: &Rc<Source>, as_challenge: bool) -> Option<Rc<Result<Offer,
     use_effect_with(as_challenge, move |_| {
         // Pause, so that the snippets and the figure show the same moment.
         source.page.send(Seek::Pause);
-        // No link opens the figure of a topic, and its story is short.
+        // No link opens the figure of a last stop, and its story is short.
         if let Some(figure) = &source.figure {
             return set.set(Some((as_challenge, Rc::new(Ok(Offer::of(figure))))));
         }

@@ -22,7 +22,7 @@ const KEYS: [(&str, &str); 19] = [
     ("P", "starts a partition: Enter cuts, Esc cancels"),
     ("?", "shows this help"),
     ("Esc", "clears the selection; closes what is open"),
-    ("Page Down, Page Up", "in a topic, a lesson or a lecture: next and previous"),
+    ("Page Down, Page Up", "in a lesson or a lecture: next and previous"),
     ("Tab", "to the next control; a group of nodes or tabs is one stop"),
     ("Arrows, Home, End", "within nodes, tabs, sliders and lists"),
     ("Enter, Space", "on a node: selects it"),

@@ -3,7 +3,7 @@
 use crate::components::widgets::clipboard::copied;
 use crate::components::widgets::dialog::Dialog;
 use crate::hooks::{Page, use_page};
-use crate::state::{OpenDialog, UiAction, share, topic};
+use crate::state::{OpenDialog, UiAction, lesson_link, share};
 use ringside_sim::import::has_assumed_tokens;
 use ringside_sim::share::link::FileLink;
 use web_sys::HtmlInputElement;
@@ -29,7 +29,7 @@ pub(crate) fn Share() -> Html {
         let session = page.session();
         let run =
             || if *is_unsolved { share::unsolved(&session) } else { share::fragment(&session.bookmark()) };
-        let fragment = topic::shown(&session).unwrap_or_else(run);
+        let fragment = lesson_link::exact(&session).unwrap_or_else(run);
         format!("{}{fragment}", here.split('#').next().unwrap_or_default())
     });
     let closed = {
@@ -60,8 +60,8 @@ pub(crate) fn Share() -> Html {
     html! {
         <Dialog class="share" name="Share" title="A link to this run" {closed}>
             <p class="quiet">
-                if page.session().is_topic() {
-                    { "It opens this topic at this stop, with your choices." }
+                if lesson_link::exact(&page.session()).is_some() {
+                    { "It opens this lesson at this step, with your choices." }
                 } else {
                     { "It opens what you see: the scenario, your manual actions and the current time. All of that is in the link itself; nothing is sent anywhere." }
                     if has_assumed_tokens(page.session().recording().scenario()) {

@@ -5,10 +5,10 @@ use super::open_file::{file_input, open_file};
 use crate::components::dialogs::embed::embed_button;
 use crate::components::dialogs::share::share_button;
 use crate::components::widgets::controls::List;
-use crate::components::{elements, opening, scrolling};
+use crate::components::{elements, opening};
 use crate::hooks::{Page, use_page};
 use crate::scenarios;
-use crate::state::{Depth, Mode, Screen, topic};
+use crate::state::{Depth, Mode, Screen};
 use ringside_scene::markdown::plain;
 use yew::prelude::*;
 
@@ -25,14 +25,12 @@ pub(crate) fn Header() -> Html {
         matches!(mode, Mode::Lesson | Mode::Challenge | Mode::Screen(Screen::Lessons | Screen::Recap));
     let [playground, workbench, editor, fewer] = places(&page, &Callback::noop());
     let article = use_memo((), |()| manual().map(|folder| folder + ARTICLE));
-    let has_topics = mode == Mode::Topic || mode == Mode::Playground && page.session().is_preloaded();
     html! {
         <header class="header">
             if mode == Mode::Playground && !page.compares() { { skip_link() } }
             <h1 translate="no">{ "Ringside" }</h1>
             <nav class="places" aria-label="Places">
                 { playground }
-                if has_topics { { topics_link() } }
                 if let Some(href) = (*article).clone() { <a {href}>{ "How it works" }</a> }
                 <button type="button" aria-current={is_lessons.then_some("page")}
                     onclick={|_| opening::show(Screen::Lessons)}>{ "Lessons" }</button>
@@ -65,16 +63,6 @@ fn skip_link() -> Html {
     html! { <a class="skip" href="#" {onclick}>{ "Skip to Put" }</a> }
 }
 
-/// The link to the list of topics, for a narrow window. The fragment belongs to the run, so a click only scrolls. In a new tab, the link
-/// opens the first topic.
-fn topics_link() -> Html {
-    let onclick = |event: MouseEvent| {
-        event.prevent_default();
-        scrolling::show_topics();
-    };
-    html! { <a class="to-topics" href={topic::link(scenarios::TOPICS[0].0)} {onclick}>{ "Topics" }</a> }
-}
-
 /// The navigation buttons: Playground, Workbench, Editor, and Fewer controls, which leaves the workbench for the simpler layout.
 /// Playground returns to the playground's own run, and Workbench from there to the visitor's own file. Otherwise the run stays.
 pub(super) fn places(page: &Page, pressed: &Callback<()>) -> [Html; 4] {
@@ -94,7 +82,7 @@ pub(super) fn places(page: &Page, pressed: &Callback<()>) -> [Html; 4] {
     let (mode, home) = (page.mode(), page.session().is_preloaded());
     let edit = pressed.reform(|_: MouseEvent| opening::show(Screen::Editor));
     [
-        button("Playground", matches!(mode, Mode::Playground | Mode::Topic), None),
+        button("Playground", mode == Mode::Playground, None),
         button("Workbench", mode == Mode::Workbench, Some(Depth::Explore)),
         html! {
             <button type="button" class="spread tool" aria-current={(mode == Mode::Screen(Screen::Editor)).then_some("page")} onclick={edit}>{ "Editor" }</button>

@@ -1,6 +1,6 @@
 //! The panel of a design challenge: its requirements, the reader's settings, and the button to the next challenge.
 
-use super::step::Because;
+use super::offer::Because;
 use super::store;
 use crate::components::layout::{Width, use_width};
 use crate::components::widgets::about::paragraphs;

@@ -1,4 +1,4 @@
-//! The index of lessons: the essential lessons with thumbnails, the challenges and the recap, then the other lessons by topic.
+//! The index of lessons: the essential lessons with thumbnails, the challenges and the recap, then the other lessons by subject.
 
 use super::store;
 use crate::components::dialogs::help::GlossaryLink;
@@ -22,7 +22,7 @@ pub(crate) fn Index() -> Html {
     });
     let done = ESSENTIALS.iter().filter(|name| progress.of(name) == Some(Reached::Done)).count();
     let summary = match done {
-        0 => "Ten lessons, about 25 minutes: what a design interview or a first course asks.".to_owned(),
+        0 => "Twelve lessons, about 30 minutes: what a design interview or a first course asks.".to_owned(),
         done => format!("{done} of {} done.", ESSENTIALS.len()),
     };
     let (href, onward) = match progress.next() {

@@ -19,7 +19,7 @@ pub(crate) fn Recap() -> Html {
             </div>
             <div>{ Html::from_html_unchecked(TEXT.into()) }</div>
             <p class="recap-end">
-                { "The course ends here. " }<a href={Screen::Lessons.fragment()}>{ "All lessons" }</a>{ " has further topics, and the " }
+                { "The course ends here. " }<a href={Screen::Lessons.fragment()}>{ "All lessons" }</a>{ " has deeper ones, and the " }
                 <GlossaryLink/>{ " all terms." }
             </p>
         </main>

@@ -1,6 +1,6 @@
 //! The author's texts in a lecture.
 
-use super::step::takeaways;
+use super::offer::takeaways;
 use crate::components::widgets::about::paragraphs;
 use crate::components::widgets::markdown::authored;
 use crate::hooks::Page;

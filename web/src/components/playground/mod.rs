@@ -1,14 +1,14 @@
-//! The playground: put and get, the quorum, and the topics. An opened file has experiments in their place.
+//! The playground: put and get, the quorum, and the lessons. An opened file has experiments in their place.
 
 pub(super) mod experiments;
 pub(super) mod rate;
 
 use super::layout::{Width, use_width};
+use super::lessons::list::LessonList;
 use super::opening;
 use super::stage::request_path::RequestPath;
 use super::stage::views::has_request_path;
 use super::stage::{bar, tabs::ViewTabs};
-use super::topic::Topics;
 use super::widgets::about::About;
 use super::workbench::quorum::{QuorumMeaning, QuorumSliders};
 use super::workbench::request::{Apart, RequestForm};
@@ -53,7 +53,7 @@ pub(super) fn Playground() -> Html {
                 <section class="panel" aria-label={QUORUM}><QuorumSliders/><QuorumMeaning/></section>
             }
             if page.session().is_preloaded() {
-                <Topics/>
+                <LessonList/>
             } else {
                 <section class="panel" aria-label="Experiments">
                     <h2>{ "See what happens" }</h2>

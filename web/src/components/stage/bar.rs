@@ -26,7 +26,7 @@ const HIDDEN: &str = "Other requests are hidden. They still change the nodes’ 
 pub(in crate::components) fn controls(page: &Page, width: Width) -> Html {
     let view = page.view();
     let own = match page.mode() {
-        Mode::Topic | Mode::Lesson | Mode::Lecture => return super::knobs::knobs(page),
+        Mode::Lesson | Mode::Lecture => return super::knobs::knobs(page),
         Mode::Challenge | Mode::Screen(_) => return Html::default(),
         Mode::Workbench => html! { <NodeActions/> },
         Mode::Playground if page.session().is_close_up() => html! { <p class="quiet">{ HIDDEN }</p> },
@@ -66,7 +66,7 @@ pub(in crate::components) fn beside_requests(page: &Page) -> Html {
 }
 
 pub(in crate::components) fn legend(page: &Page) -> Html {
-    html! { if page.view() == StageView::RING && !matches!(page.mode(), Mode::Topic | Mode::Lecture) { <Legend/> } }
+    html! { if page.view() == StageView::RING && !matches!(page.mode(), Mode::Lesson | Mode::Lecture) { <Legend/> } }
 }
 
 /// In a narrow window, *Watch it happen* changes places with *Add a node*, so that it is in view with the sliders.

@@ -6,7 +6,6 @@ use super::{bar, close_up};
 use crate::components::workbench::quorum_table::TradeOffs;
 use crate::hooks::{use_page, use_picture};
 use crate::paint::Layer;
-use crate::state::Mode;
 use ringside_scene::StageView;
 use yew::prelude::*;
 
@@ -19,9 +18,8 @@ pub(super) struct ColumnProps {
 #[function_component]
 pub(super) fn Column(&ColumnProps { has_panel }: &ColumnProps) -> Html {
     let page = use_page();
-    // The trade-off table describes the run's settings, so it is hidden while a reader tries others in a topic or figure.
-    let has_trade_offs =
-        page.view() == StageView::QUORUM && page.mode() != Mode::Topic && page.session().tuning().is_none();
+    // The trade-off table describes the run's settings, so it is hidden while a reader tries others at a lesson's last stop.
+    let has_trade_offs = page.view() == StageView::QUORUM && page.session().tuning().is_none();
     // A class sets the panel's height, since WebKit does not update a `:has()` that looks into a sibling.
     let (class, below) = if page.shows_what_if() {
         let buttons = html! { <div class="buttons">{ bar::watch(&page) }{ bar::caveat(&page) }</div> };

@@ -70,19 +70,16 @@ pub(crate) fn Narration() -> Html {
     let long = (length > LONG).then_some(if length > VERY_LONG { "long very" } else { "long" });
     let prelude = prelude.map(|words| html! { <strong class="prelude">{ words }{ " " }</strong> });
     let sentence = html! { <>{ for prelude }<b {class}>{ lead }</b>{ " " }{ rest }</> };
-    let step = session.current_step(session.answers());
-    // A topic has no panel for the text of its stop.
-    let of_topic = session.topic_caption().filter(|_| mode == Mode::Topic);
-    let (sentence, long) = of_topic.map_or((sentence, long), |say| (markdown::authored(&page, &say), None));
+    let authored = session.lesson_caption().filter(|_| mode == Mode::Lesson);
+    let (sentence, long) = authored.map_or((sentence, long), |text| (markdown::authored(&page, &text), None));
     let playing = session.playing();
     let differs = use_memo((session.generation(), session.position(), playing), |(.., playing)| {
         !playing && !differences(session.recording(), &session.snapshot()).is_empty()
     });
-    // Hide the status visually where it is redundant: at a stop the lesson panel says the same, in a lesson the caption is enough, and
+    // Hide the status visually where it is redundant: at a stop the lesson's panel says the same, in a lesson the caption is enough, and
     // in the playground the caption leads with whatever the picture does not show.
-    let plain = mode == Mode::Playground
-        || matches!(mode, Mode::Topic | Mode::Lesson | Mode::Challenge) && !page.handle.busy();
-    let has_slide = mode == Mode::Lecture && session.lecture_slide().is_some();
+    let plain =
+        mode == Mode::Playground || matches!(mode, Mode::Lesson | Mode::Challenge) && !page.handle.busy();
     let repeats = plain
         || at_stop && session.status_kind() == StatusKind::Stop
         || mode == Mode::Lecture && session.lesson().is_some() && session.status_kind() != StatusKind::Notice;
@@ -93,21 +90,16 @@ pub(crate) fn Narration() -> Html {
     };
     // A hidden status is kept for screen readers only if no visible text tells the same.
     let kind = session.status_kind();
-    let is_told = repeats && matches!(kind, StatusKind::Plain | StatusKind::Violation)
-        || mode == Mode::Topic && kind == StatusKind::Stop;
+    let is_told = repeats && matches!(kind, StatusKind::Plain | StatusKind::Violation);
     let status = if is_told || is_status_in_caption { "" } else { session.status() };
     let alarm = (session.status_kind() == StatusKind::Violation).then_some("alarm");
-    // Show one narrator at a time: at a stop, and before the first event, the lesson panel or the slide takes over.
-    let is_told =
-        step.is_some_and(|step| step.is_here && (step.say.is_some() || step.stop.question.is_some()));
-    let leaves_stop = departure.is_some_and(|from| session.spots().contains(&Some(from.spot)));
-    let yields =
-        has_slide || mode == Mode::Lesson && !playing && (is_told || leaves_stop || session.position() == 0);
+    // Show one narrator at a time: a slide takes over.
+    let yields = mode == Mode::Lecture && session.lecture_slide().is_some();
     let class = classes!("narration", yields.then_some("yields"), session.invitation().map(|_| "invites"));
     // The playground's introduction comes before any event, so it has no causes for *Why?* to list.
     let is_introduction =
         session.is_preloaded() && page.with_scene(|scene| Opening::introduction(scene).is_some());
-    let is_about_run = mode != Mode::Topic
+    let is_about_run = mode != Mode::Lesson
         && !compares
         && !session.is_sketching()
         && !session.looks_up()

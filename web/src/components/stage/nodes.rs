@@ -36,6 +36,14 @@ struct Disc {
     reach: f64,
 }
 
+/// Whether selecting a node is worth the room of a list. In a lesson it is only if the step asks for nodes.
+fn takes_nodes(page: &Page) -> bool {
+    let session = page.session();
+    page.mode() != Mode::Lesson
+        || session.nodes_to_select(session.answers()).is_some()
+        || session.tuning().is_some_and(|tuning| tuning.down().is_some())
+}
+
 #[function_component]
 pub(crate) fn Nodes(props: &NodesProps) -> Html {
     let page = use_page();
@@ -51,7 +59,7 @@ pub(crate) fn Nodes(props: &NodesProps) -> Html {
     } else {
         narrow && places.len() > DISCS_ON_A_PHONE
     };
-    if listed != props.beside || places.is_empty() && !listed {
+    if listed != props.beside || listed && !takes_nodes(&page) || places.is_empty() && !listed {
         return Html::default();
     }
     let discs = page.with_view(|view| {

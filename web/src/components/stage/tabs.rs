@@ -88,7 +88,7 @@ pub(super) fn open_tab(page: &Page) -> Option<String> {
     has_tabs(page).then(|| id(LABEL, title()))
 }
 
-/// A topic, a lesson and a challenge choose the view themselves, unless a link has named one.
+/// A lesson and a challenge choose the view themselves, unless a link has named one.
 fn has_tabs(page: &Page) -> bool {
     matches!(page.mode(), Mode::Playground | Mode::Workbench)
         || page.session().chosen_view().is_some()

@@ -55,7 +55,7 @@ fn Stage() -> Html {
     let has_controls = width != Width::Narrow || page.mode() != Mode::Playground;
     let beside = width == Width::Wide && !page.ui.lecture;
     // The workbench and a challenge have no room for a further column, so their pictures include the panel.
-    let has_column = beside && matches!(page.mode(), Mode::Playground | Mode::Topic | Mode::Lesson);
+    let has_column = beside && matches!(page.mode(), Mode::Playground | Mode::Lesson);
     let has_panel = |view: StageView| has_column && page.with_staged_scene(|scene| view.has_panel(scene));
     let ring_has_panel = has_panel(StageView::RING) || beside && has_request_path_in(&page, StageView::RING);
     let panel_share = if ring_has_panel { panel.width / whole.width } else { 0.0 };

@@ -14,7 +14,6 @@ use crate::state::{Mode, UiAction};
 use ringside_player::clock::Speed;
 use ringside_player::units::Unit;
 use ringside_player::{Action, Intent, Seek};
-use web_sys::Element;
 use yew::prelude::*;
 
 #[function_component]
@@ -37,21 +36,13 @@ pub(crate) fn Transport() -> Html {
     };
     let (play_name, play_icon) = if playing { ("Pause", icons::PAUSE) } else { ("Play", icons::PLAY) };
     // Only one button leads on, so Play is quiet where Next is near.
-    let is_beside_next = mode == Mode::Playground || mode == Mode::Lesson && width == Width::Narrow;
+    let is_beside_next = mode == Mode::Playground;
     let unit = page.steps_by_events().then_some(page.ui.unit);
     // The playground, comparisons and close-ups use chapters, which reach the start and the end without extra buttons.
     let has_chapters = mode == Mode::Playground || page.compares() || page.session().is_close_up();
     let title = if page.session().speed().is_some() { "Speed: manual" } else { "Speed: auto" };
     // The transport stays in view while the picture scrolls away. In the workbench, the visitor may be watching another panel.
-    let onclick = (mode != Mode::Workbench).then_some(move |event: MouseEvent| {
-        // A lesson's transport scrolls with the text, and would take its open card out of the window.
-        let is_on_card = event
-            .target_dyn_into::<Element>()
-            .is_some_and(|it| matches!(it.closest(".popover"), Ok(Some(_))));
-        if !(mode == Mode::Lesson && is_on_card) {
-            show_picture();
-        }
-    });
+    let onclick = (mode != Mode::Workbench).then_some(|_: MouseEvent| show_picture());
     html! {
         <section class="transport" aria-label="Transport" {onclick}>
             <div class="buttons">

@@ -1,18 +1,18 @@
-//! Every stop of every topic, and the last one under the reader's choices: true and legible, without a list of known faults.
+//! Every stop of every essential lesson, and the last one under the reader's choices: true and legible, without a list of known faults.
 
-use ringside_core::{Key, NodeId, ReadRepair};
-use ringside_player::{Intent, Seek, Session, Topic, Tuning};
+use ringside_core::{Key, NodeId, ReadRepair, Span, Time};
+use ringside_player::{Intent, Seek, Session, Tuning};
 use ringside_scene::{Movable, Scene, Selection, StageView};
-use ringside_sim::ScenarioFile;
 use ringside_sim::scenario::builtins;
 use ringside_sim::tuning::Pick;
+use ringside_sim::{Act, Event, ScenarioFile};
 
 use super::Findings;
 use super::dice::Dice;
 use super::reading::Reading;
 use super::statement::{Rule, Subject};
 
-/// The positions that are drawn for keys and nodes, in each topic.
+/// The positions that are drawn for keys and nodes, in each lesson.
 const DRAGS: usize = 120;
 
 /// Sentences that only a lesson's stop or a reader's choice leads to.
@@ -28,6 +28,37 @@ pub(super) const RULES: &[Rule] = &[
         let is_stale = |node| reading.stored(node, &get.key).iter().all(|write| !returned.contains(write));
         Some(reading.now.config.read_repair == ReadRepair::Off && s.all(said[0], is_stale)?)
     }),
+    ("The news reached the last of them in round {}.", |s, said| {
+        let run = s.reading.run;
+        let is_join = |(_, event): &(u64, &Event)| matches!(event.act(), Some(Act::Join(_)));
+        let (_, join) = run.trace().acts().find(is_join)?;
+        let joiner = *join.act()?.nodes().first()?;
+        let all_know = |rounds: u64| {
+            let at = join.at + Span::from_micros(run.setup().config.gossip?.as_micros() * rounds);
+            Some(
+                run.snapshot(run.position_at(at)).nodes.iter().all(|node| node.members.get(joiner).is_some()),
+            )
+        };
+        let rounds: u64 = said[0].parse().ok()?;
+        Some(all_know(rounds)? && !all_know(rounds - 1)?)
+    }),
+    ("Of {} nodes, the busiest is {} % busy.", |s, said| {
+        let (run, now) = (s.reading.run, &s.reading.now);
+        let end = Time::ZERO + Span::from_secs(now.at.as_micros() / 1_000_000);
+        let is_in_last_second = |position: u64| {
+            let at = run.trace().time_of(position);
+            at < end && end.since(at) <= Span::from_secs(1)
+        };
+        // With one copy of each key, a node works once for each get that it answers.
+        let answered = |node: NodeId| {
+            let ends = run.trace().requests().iter().filter_map(|op| op.end_by(now.position));
+            ends.filter(|end| end.replies.contains(&node) && is_in_last_second(end.position)).count()
+        };
+        let most = run.setup().founding().map(answered).max()?;
+        // An answer may leave a few milliseconds after its work, and so in the next second.
+        let is_near = said[1].parse::<usize>().ok()?.abs_diff(most * 100 / 50) <= 4;
+        Some(is_near && said[0].parse() == Ok(run.setup().founding().count()))
+    }),
     ("The answer came after the repair of {}.", |s, said| {
         let get = s.op?;
         let answered = Reading::at(s.reading.run, get.end.as_ref()?.position);
@@ -36,15 +67,11 @@ pub(super) const RULES: &[Rule] = &[
     }),
 ];
 
-/// Each built-in lesson that ends with something to try, as a topic at its first stop.
-fn topics() -> Vec<(&'static str, Session)> {
+/// Each built-in lesson that ends with something to try.
+fn lessons() -> Vec<(&'static str, Session)> {
     let files = builtins().map(|(name, text)| (name, ScenarioFile::parse(text).expect("it is valid")));
-    let open = |(name, file): (&'static str, ScenarioFile)| {
-        let mut session = Session::open(ScenarioFile::default(), Vec::new());
-        session.handle(Intent::Topic(Some(Topic::new(name, file, 0)))).expect("it is a lesson");
-        (name, session)
-    };
-    files.filter(|(_, file)| !file.lesson_tune().is_empty()).map(open).collect()
+    let tuned = files.filter(|(_, file)| !file.lesson_tune().is_empty());
+    tuned.map(|(name, file)| (name, Session::open(file, Vec::new()))).collect()
 }
 
 /// All combinations of settings, all sets of nodes that crash, and a sample of positions.
@@ -58,7 +85,9 @@ fn choices(tuning: &Tuning) -> Vec<Vec<Pick>> {
         };
         all = all.iter().flat_map(with_each).collect();
     }
-    all.extend(tuning.vnodes().into_iter().flat_map(|(all, _)| all).map(|vnodes| vec![Pick::Vnodes(vnodes)]));
+    for count in tuning.counts() {
+        all.extend(count.values.iter().map(|value| vec![(count.pick)(*value)]));
+    }
     let file = tuning.tuner().original().run().file();
     if tuning.down().is_some() {
         let set = |bits: u32| file.setup().nodes().filter(|node: &NodeId| bits >> node.0 & 1 == 1).collect();
@@ -95,11 +124,11 @@ fn begins_with_node_a(caption: &str) -> bool {
 }
 
 impl Findings {
-    fn topic(&mut self, session: &Session, name: &str) {
+    fn lesson(&mut self, session: &Session, name: &str) {
         let selection = &session.selection(&Selection::default());
         let shown = session.staged_view(selection);
         name.clone_into(&mut self.place);
-        let caption = session.topic_caption().unwrap_or_else(|| session.caption(selection).whole());
+        let caption = session.lesson_caption().unwrap_or_else(|| session.caption(selection).whole());
         self.untrue
             .extend(begins_with_node_a(&caption).then(|| format!("{caption:?} begins with A; {name}")));
         let is_compared = session.pair(|pair| {
@@ -115,13 +144,17 @@ impl Findings {
         session.scene(selection, |scene| {
             let view = scene.view();
             let reading = Reading::at(view.recording, view.position);
-            self.statements(scene, &reading);
+            let subject = Subject { reading: &reading, op: view.op(), key: view.key(), other: None };
+            // The general checks expect one request with its replicas and verdicts. Traffic has none, and an open question hides them.
+            let is_usual = !(selection.quiz || selection.asked || shown.has_timeline(scene));
+            if is_usual {
+                self.statements(scene, &reading);
+            } else {
+                shown.describe(scene).iter().for_each(|line| self.check(line, &subject));
+            }
             let caption = shown.caption(scene);
-            if caption != scene.caption() {
-                self.sentences(
-                    &caption.whole(),
-                    &Subject { reading: &reading, op: view.op(), key: view.key(), other: None },
-                );
+            if caption != scene.caption() || shown.has_timeline(scene) {
+                self.sentences(&caption.whole(), &subject);
             }
             let draw = |room| shown.draw(scene, room).unwrap_or_else(|why| panic!("{name}: {why}")).0;
             self.layouts(view.recording, name, draw);
@@ -131,21 +164,25 @@ impl Findings {
 
 #[test]
 #[ignore = "slow: cargo xtask test --only native"]
-fn every_stop_of_every_topic_is_true_and_legible_under_every_choice() {
+fn every_stop_of_every_lesson_is_true_and_legible_under_every_choice() {
     let mut findings = Findings::default();
-    let topics = topics();
-    assert_eq!(topics.len(), 10);
-    for (name, mut session) in topics {
+    let lessons = lessons();
+    assert_eq!(lessons.len(), 13);
+    for (name, mut session) in lessons {
         for stop in 0..session.lesson().unwrap().stops.len() {
             session.handle(Seek::Stop(stop)).unwrap();
-            findings.topic(&session, &format!("{name}, stop {}", stop + 1));
+            findings.lesson(&session, &format!("{name}, stop {}", stop + 1));
+            if session.stop_here().is_some_and(|stop| stop.question.is_some() || stop.task.is_some()) {
+                session.handle(Intent::NextInLesson).unwrap();
+                findings.lesson(&session, &format!("{name}, stop {}, answered", stop + 1));
+            }
         }
         for picks in choices(session.tuning().expect(name)) {
             session.handle(Intent::ResetChoices).unwrap();
             session
                 .handle(Intent::Choose(picks.clone()))
                 .unwrap_or_else(|why| panic!("{name}, {picks:?}: {why}"));
-            findings.topic(&session, &format!("{name}, {picks:?}"));
+            findings.lesson(&session, &format!("{name}, {picks:?}"));
         }
     }
     for (kind, count) in &findings.unchecked {
@@ -156,17 +193,17 @@ fn every_stop_of_every_topic_is_true_and_legible_under_every_choice() {
     assert!(faults.is_empty(), "{}", faults.join("\n"));
     let unused: Vec<_> =
         RULES.iter().map(|rule| rule.0).filter(|pattern| !findings.checked.contains_key(pattern)).collect();
-    assert!(unused.is_empty(), "no topic has these sentences; has their wording changed? {unused:?}");
+    assert!(unused.is_empty(), "no lesson has these sentences; has their wording changed? {unused:?}");
 }
 
-/// A topic does not show its `about`, and the playground beside it has sloppy quorums, where the same steps end differently.
+/// A lesson of the course opens past its `about`, and the playground beside it has sloppy quorums, where the same steps end differently.
 #[test]
-fn the_topics_on_acks_and_overlap_say_that_their_quorums_are_strict() {
+fn the_lessons_on_acks_and_overlap_say_that_their_quorums_are_strict() {
     let mut saying = Vec::new();
-    for (name, mut session) in topics() {
+    for (name, mut session) in lessons() {
         for stop in 0..session.lesson().unwrap().stops.len() {
             session.handle(Seek::Stop(stop)).unwrap();
-            saying.extend(session.topic_caption().filter(|it| it.contains("*strict*")).map(|_| name));
+            saying.extend(session.lesson_caption().filter(|it| it.contains("*strict*")).map(|_| name));
         }
     }
     assert!(saying.contains(&"write-path") && saying.contains(&"quorum-overlap"), "{saying:?}");

@@ -1,60 +1,53 @@
-//! The topics of the first page, and the visitor's own cluster behind them. `player/tests/stage/topics.rs` has their rules.
+//! The lessons of the first page, and the visitor's own cluster behind them. `player/tests/stage/next.rs` has their rules.
 
-use super::visit::{Visit, assert_in_sight};
+use super::course::{NAMES, TITLES, go_on_to};
+use super::visit::{Visit, assert_in_sight, native};
 use ringside_tests::browser::hand::{Hand, middle};
 use ringside_tests::browser::{Browser, LAPTOP, PHONE, keys};
 
-const TOPICS: [&str; 10] = [
-    "Consistent hashing",
-    "Virtual nodes",
-    "Replication",
-    "Quorums",
-    "Read repair",
-    "Hinted handoff",
-    "CAP",
-    "Vector clocks",
-    "Merkle trees",
-    "Gossip",
-];
-
-fn wait_open(page: &Browser, topic: &str) {
-    page.region("Topic").get("heading", topic).wait();
+fn wait_open(page: &Browser, title: &str) {
+    page.region("Lesson").get("heading", title).wait();
 }
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn next_alone_leads_through_every_topic_on_a_phone_and_the_cluster_is_kept() {
+fn next_alone_leads_through_the_course_on_a_phone_and_the_cluster_is_kept() {
     let visit = Visit::to("");
     let page = &visit.page;
     page.resize_to(PHONE);
     visit.type_request("pear", "green");
     let before = visit.ask("Put");
-    let topics = page.get("list", "Topics");
-    assert_eq!(topics.all("link").names(), TOPICS);
-    topics.eval("this.scrollIntoView()");
-    assert_in_sight(&topics.get("link", TOPICS[0]));
-    topics.get("link", TOPICS[0]).click();
-    for (index, topic) in TOPICS.into_iter().enumerate() {
-        wait_open(page, topic);
-        while page.button("Next").exists() {
-            let url = page.url();
-            page.button("Next").click();
-            page.wait_until("the URL has the next stop", &format!("location.href !== {url:?}"));
-        }
+    let lessons = page.get("list", "Lessons");
+    assert_eq!(lessons.all("link").names(), TITLES);
+    lessons.eval("this.scrollIntoView()");
+    assert_in_sight(&lessons.get("link", TITLES[0]));
+    lessons.get("link", TITLES[0]).click();
+    for (index, (name, title)) in NAMES.into_iter().zip(TITLES).enumerate() {
+        wait_open(page, title);
+        let last = native(name).scenario().lesson.as_ref().expect("it is a lesson").stops.len();
+        go_on_to(page, last);
         page.status().wait_text("Your turn: ");
-        assert_in_sight(&page.get("group", "Your turn"));
+        assert!(page.url().ends_with(&format!("#topic={name}&stop={last}")), "{}", page.url());
+        [page.get("group", "Your turn"), page.region("Narration")].iter().for_each(assert_in_sight);
+        page.button("Next").click();
+        page.next_frame();
+        assert_in_sight(&page.get("heading", "To remember"));
         if index % 3 == 0 {
-            assert_eq!(page.accessibility_violations(), Vec::<String>::new(), "{topic}");
+            assert_eq!(page.accessibility_violations(), Vec::<String>::new(), "{title}");
         }
-        if index + 1 < TOPICS.len() {
-            page.button("Next topic").click();
+        if index + 1 < TITLES.len() {
+            page.button("Next lesson").click();
         }
     }
-    // The cluster outlasts a reload in the topic, too.
-    page.reload();
-    wait_open(page, "Gossip");
-    page.status().wait_text("Your turn: ");
+    page.button("Design challenges").wait();
+    // The cluster outlasts reloads in the lesson, too.
+    for _ in 0..2 {
+        page.reload();
+        wait_open(page, "Gossip");
+        page.status().wait_text("Your turn: ");
+    }
     page.get("link", "Your cluster").click();
+    page.button("Put").wait();
     visit.wait_moment("the visitor's run", |now| now.event == before.event);
     assert!(!page.url().contains("topic="), "{}", page.url());
     page.back();
@@ -64,20 +57,43 @@ fn next_alone_leads_through_every_topic_on_a_phone_and_the_cluster_is_kept() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn an_answer_that_next_shows_is_not_called_right_and_the_workbench_has_the_same_lesson() {
+    let visit = Visit::to("#topic=quorum-overlap&stop=2");
+    let page = &visit.page;
+    let panel = page.region("Lesson");
+    page.button("Next").click();
+    panel.wait_text("The answer is “Milk, the old value”.");
+    assert!(!panel.text().contains("Right."), "{}", panel.text());
+    page.button("Workbench").click();
+    page.region("Inspector").wait();
+    panel.wait_text("The answer is “Milk, the old value”.");
+    page.back();
+    page.region("Inspector").wait_gone();
+    panel.wait_text("The answer is “Milk, the old value”.");
+    page.button("Reset").click();
+    panel.wait_text("step 1 of 5");
+    go_on_to(page, 2);
+    assert!(!panel.text().contains("The answer is"), "{}", panel.text());
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn each_kind_of_control_changes_the_picture_and_reset_takes_it_back() {
     let visit = Visit::to("#topic=cap&stop=9");
     let page = &visit.page;
-    let open = |topic: &str| {
-        page.get("list", "Topics").get("link", topic).click();
-        wait_open(page, topic);
-        page.region("Topic").eval("this.querySelector('li:last-child button').click()");
+    let open = |title: &str| {
+        page.get("list", "Lessons").get("link", title).click();
+        wait_open(page, title);
+        page.get("list", "Steps").eval("this.querySelector('li:last-child button').click()");
         page.status().wait_text("Your turn: ");
     };
     page.slider("R").set_value("1");
     page.status().wait_text("Stale read: the get returned milk.");
     page.reload();
     page.slider("R").wait_value("1");
-    page.button("Next topic").click();
+    page.button("Next").click();
+    page.button("Next lesson").click();
     wait_open(page, "Vector clocks");
     page.back();
     page.status().wait_text("Stale read: the get returned milk.");
@@ -87,6 +103,11 @@ fn each_kind_of_control_changes_the_picture_and_reset_takes_it_back() {
     open("Replication");
     page.button("Node B, down").click();
     page.status().wait_text("The put succeeded.");
+    open("Scaling out");
+    page.slider("Nodes").set_value("3");
+    page.status().wait_text("Of 4 nodes, the busiest is");
+    assert!(visit.link().ends_with("#topic=scaling-out&tune=nodes=4&stop=5"), "{}", page.url());
+    page.press(keys::ESCAPE);
     open("Read repair");
     page.button("Off").click();
     page.status().wait_text("leaves C stale");
@@ -111,9 +132,9 @@ fn each_kind_of_control_changes_the_picture_and_reset_takes_it_back() {
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn embed_gives_the_figure_of_the_last_stop_and_a_wrong_name_a_notice() {
-    let visit = Visit::to("#topic=cap");
+    let visit = Visit::to("#topic=cap&stop=4");
     let page = &visit.page;
-    assert!(visit.link().ends_with("#topic=cap"));
+    assert!(visit.link().ends_with("#topic=cap&stop=4"));
     page.button("Embed").click();
     let dialog = page.get("dialog", "Embed");
     dialog.wait_text("without your choices");
@@ -128,7 +149,7 @@ fn embed_gives_the_figure_of_the_last_stop_and_a_wrong_name_a_notice() {
     dialog.get("button", "Close").click();
 
     page.execute("location.hash = '#topic=paxos'", &[]);
-    page.status().wait_text("There is no topic “paxos”. The topics are: hash-ring,");
+    page.status().wait_text("There is no lesson “paxos”. The course has: scaling-out,");
     page.button("Put").wait();
     page.assert_no_errors();
 }
@@ -160,7 +181,7 @@ fn a_key_is_selected_on_the_ring_and_a_node_lists_what_it_holds() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
-fn a_phone_shows_the_panel_with_the_controls_a_menu_below_the_ring_and_the_way_to_the_first_topic() {
+fn a_phone_shows_the_panel_with_the_controls_a_menu_below_the_ring_and_the_way_to_the_first_lesson() {
     let visit = Visit::to("");
     let page = &visit.page;
     page.resize_to(PHONE);
@@ -186,7 +207,7 @@ fn a_phone_shows_the_panel_with_the_controls_a_menu_below_the_ring_and_the_way_t
     assert_eq!(page.get("group", "Actions of B").eval(is_below), true);
     page.press(keys::ESCAPE);
     page.get("link", "Start here").click();
-    wait_open(page, TOPICS[0]);
+    wait_open(page, TITLES[0]);
     page.assert_no_errors();
 }
 
