@@ -33,7 +33,7 @@ use self::checkpoints::{CHECKPOINT_EVERY, Checkpoint, step};
 use self::derived::Derived;
 use self::faults::FaultLog;
 use self::room::Room;
-use crate::history::trace::Trace;
+use crate::history::trace::{Trace, What};
 use crate::model::act::{Act, Operation};
 use crate::model::labels::Labels;
 use crate::model::lesson::Lesson;
@@ -147,6 +147,18 @@ impl Recording {
     #[must_use]
     pub fn own_acts(&self) -> &[Placed] {
         &self.acts[self.scripted..]
+    }
+
+    /// For each of the scenario's steps, whether it has happened by a position.
+    #[must_use]
+    pub fn steps_by(&self, position: u64) -> Vec<bool> {
+        let mut happened = vec![false; self.scenario().steps.len()];
+        for (_, event) in self.trace.acts().take_while(|(at, _)| *at <= position) {
+            if let What::Act { step: Some(step), .. } = event.what {
+                happened[step as usize] = true;
+            }
+        }
+        happened
     }
 
     /// Whether the run's scenario, or the scenario that the run repeats, has a lesson.

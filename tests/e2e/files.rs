@@ -129,7 +129,7 @@ fn an_authors_texts_take_markdown_and_no_markup() {
     page.wait_until("it explains", "document.querySelector('.lesson-because')");
     let styled = "return [...document.querySelectorAll('.lesson :is(code, strong, em), img[src=x]')]
         .map((part) => `${part.localName} ${part.textContent}`)";
-    let expected = ["strong quiz", "code put", "code 1", "strong 2", "code 1", "strong 两个"];
+    let expected = ["code put", "code 1", "strong 2", "code 1", "strong 两个"];
     assert_eq!(page.execute(styled, &[]), json!(expected));
     page.get("heading", "Acks of put <img src=x>?").wait();
     assert_eq!(page.execute("return /\\*\\*|`/.test(document.title + document.body.innerText)", &[]), false);

@@ -86,8 +86,9 @@ fn dragging_the_nodes_slider_reaches_every_value() {
 fn taps_in_lesson_one_do_not_move_the_ring() {
     let visit = on_a_phone("#s=consistent-hashing&stage=story");
     let page = &visit.page;
+    go_on_to(page, 1);
     let before = place(page);
-    for step in 1..=3 {
+    for step in 2..=3 {
         go_on_to(page, step);
         assert_eq!(place(page), before, "step {step}");
     }

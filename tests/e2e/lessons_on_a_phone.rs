@@ -19,7 +19,8 @@ const MIDDLES: &str = "return [...document.querySelectorAll(arguments[0])].map((
     });";
 
 /// The settings and percentages in the lesson's text that a line break splits.
-const SPLIT: &str = "const walker = document.createTreeWalker(document.querySelector('main'), NodeFilter.SHOW_TEXT), split = [];
+const SPLIT: &str = "const isOfLesson = (text) => text.parentElement.closest('.sentence, .lesson-body') !== null;
+    const walker = document.createTreeWalker(document.querySelector('main'), NodeFilter.SHOW_TEXT, isOfLesson), split = [];
     while (walker.nextNode()) for (const { 0: text, index } of walker.currentNode.data.matchAll(/[NRW] = \\d|\\d %/g)) {
       const range = new Range();
       range.setStart(walker.currentNode, index);

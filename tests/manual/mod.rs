@@ -53,7 +53,7 @@ fn the_article_works_at_both_widths_and_in_both_themes() {
         page.resize(width, height);
         page.emulate_media(&[("prefers-color-scheme", scheme)]);
         page.open_raw(&site.url("manual/how-it-works.html"));
-        visit_players(&page, 12);
+        visit_players(&page, 13);
         let quorums = "document.querySelector('[scenario=quorum-overlap]')";
         page.execute(&format!("{quorums}.scrollIntoView()"), &[]);
         let slider = format!("{quorums}.shadowRoot.querySelector('.knobs input')");

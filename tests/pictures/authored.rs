@@ -143,7 +143,9 @@ fn generated_bare_figures_have_no_english_once_every_label_is_replaced() {
         ringside_sim::scenario::builtins().map(|(_, text)| ScenarioFile::parse(text).unwrap().to_toml());
     for file in SEEDS.map(|seed| story::Story::of(seed).file).chain(course) {
         // The author's own words are those in the file's quotes, and in the keys of its tables.
-        let own: String = file.lines().filter(|line| !line.contains("say = ")).collect();
+        let mut own: String = file.lines().filter(|line| !line.contains("say = ")).collect();
+        // A file that gives only the number of its nodes has named them too.
+        own.push_str(&ScenarioFile::parse(&file).unwrap().setup().names.join(" "));
         at_the_end(&with_words(&file, |text| text.replace(char::is_alphabetic, "ж")), |_, scene| {
             let pictures =
                 StageView::ALL.iter().filter_map(|shown| shown.draw(&scene.presented(bare), ROOMS[1].0).ok());

@@ -281,8 +281,11 @@ impl Run {
 
     /// Simulates the first events of a recording, unless the run is scripted.
     fn begin(&mut self) {
+        /// A lesson of the course opens on its first stop, and has time for the rest while that is read.
+        const OF_COURSE: u64 = 500;
+        let is_of_course = !self.recording().file().lesson_tune().is_empty();
         if !self.is_scripted() {
-            self.run_on(self.at_once());
+            self.run_on(if is_of_course { OF_COURSE } else { self.at_once() });
         }
     }
 

@@ -128,10 +128,19 @@ impl<'a> Scenes<'a> {
 
     /// Calls `look` with both sides of the comparison, or of the comparison at a lesson's stop; `None` if there is neither.
     pub(crate) fn pair<T>(self, look: impl FnOnce(&Pair<'_>) -> T) -> Option<T> {
+        // As in `Scenes::at`.
+        let mut look = Some(look);
+        let mut result = None;
+        self.visit_pair(&mut |pair| result = look.take().map(|look| look(pair)));
+        result
+    }
+
+    fn visit_pair(self, look: &mut dyn FnMut(&Pair<'_>)) {
         let run = &self.deck.run;
-        match self.deck.stage.compared() {
-            Some(compared) => Some(compared.show(run, look)),
-            None => Some(run.stop_comparison()?.as_ref().as_ref().ok()?.show(look)),
+        if let Some(compared) = self.deck.stage.compared() {
+            compared.show(run, look);
+        } else if let Some(Ok(steps)) = run.stop_comparison().as_deref() {
+            steps.show(look);
         }
     }
 

@@ -53,7 +53,7 @@ const FIGURES: [(&str, &[&str], &[&str]); 28] = [
     ("hints", &["B down", "0 stale", "0 failed", "Stale copies"], &[]),
     ("slow-node", &["B slow", "R = 3", "0 failed", "Gets"], &[]),
     ("hot-key", &["key1: 61 %", "on B, C and D", "0 failed"], &[]),
-    ("one-server", &["✕ overloaded", "110 a second, 50 succeed"], &["0 failed"]),
+    ("one-server", &["✕ overloaded", "✕ 280 of 550 failed"], &["0 failed"]),
     ("growth", &["✕ 355 of 7,250 failed", "5 nodes join"], &["0 failed", "overloaded"]),
     ("hot-key-overload", &["key1: 62 %", "✕ overloaded"], &["0 failed"]),
     ("survivors", &["C down", "✕ overloaded"], &["0 failed"]),

@@ -235,6 +235,14 @@ impl Comparison {
         progress: Progress,
         look: impl FnOnce(&Pair<'_>) -> T,
     ) -> T {
+        // Without `dyn`, each of the many callers would get its own copy of the code that builds a pair.
+        let mut look = Some(look);
+        let mut result = None;
+        self.visit(story, left, progress, &mut |pair| result = look.take().map(|look| look(pair)));
+        result.expect("every moment has one pair")
+    }
+
+    fn visit(&self, story: &Story, left: &View<'_>, progress: Progress, look: &mut dyn FnMut(&Pair<'_>)) {
         let stop = self.stops.get(progress.stop + usize::from(progress.elapsed > 0.0));
         let requests = stop.and_then(|stop| stop.requests);
         let scoreboard = self.point.scoreboard.as_ref().filter(|_| progress.stop >= self.last());
@@ -275,9 +283,9 @@ impl Comparison {
                     scoreboard,
                     compares_durations,
                     tells_loss: self.point.tells_loss && is_at_point,
-                })
-            })
-        })
+                });
+            });
+        });
     }
 
     /// The settings of the right-hand side.

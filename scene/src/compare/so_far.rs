@@ -1,12 +1,12 @@
 //! The comparison at a stop of a lesson.
 
 use super::{Comparison, Pair, Progress};
+use crate::facts::load::is_lesson_on_traffic;
 use crate::facts::rows::Rows;
-use crate::story::rows;
 use crate::story::{Presentation, Story};
 use crate::views::StageView;
 use crate::{Selection, View};
-use ringside_sim::{Recording, Snapshot, What};
+use ringside_sim::{Recording, Snapshot};
 
 /// A scenario's steps up to a position, beside the same steps under other settings. Manual actions are left out, so that a
 /// lesson's text matches the comparison whatever the reader has done.
@@ -32,12 +32,7 @@ impl StepsSoFar {
         versus: &str,
         view: Option<StageView>,
     ) -> Result<Self, String> {
-        let mut happened = vec![false; run.scenario().steps.len()];
-        for (_, event) in run.trace().acts().take_while(|(at, _)| *at <= position) {
-            if let What::Act { step: Some(step), .. } = event.what {
-                happened[step as usize] = true;
-            }
-        }
+        let happened = run.steps_by(position);
         let file = run.file().edited(|scenario| {
             let mut happened = happened.into_iter();
             scenario.steps.retain(|_| happened.next() == Some(true));
@@ -46,7 +41,7 @@ impl StepsSoFar {
         });
         let mut left = Recording::open(file, Vec::new());
         let mut comparison = Comparison::new(&mut left, 0, Some(versus))?;
-        if rows::of_lesson(run) == Some(Rows::Latencies) {
+        if is_lesson_on_traffic(run) {
             comparison.rows = Rows::Latencies.into();
         }
         let [spot, _] = comparison.spots(&left, shown(&comparison, view));

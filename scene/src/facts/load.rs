@@ -212,6 +212,11 @@ pub(crate) fn counted_period(recording: &Recording, position: u64) -> Option<Loa
     (!recording.leaves_workloads_to_lesson() || is_manual(recording, period.begins)).then_some(period)
 }
 
+/// Whether all workloads of a run are those of a lesson about traffic. Its timeline has only requests and latencies.
+pub(crate) fn is_lesson_on_traffic(recording: &Recording) -> bool {
+    recording.is_of_lesson() && !recording.leaves_workloads_to_lesson() && recording.own_acts().is_empty()
+}
+
 /// Whether the requests of such a period go to several keys, so that no single key can stand for them.
 pub(crate) fn has_many_keys(recording: &Recording, position: u64) -> bool {
     counted_period(recording, position).is_some()

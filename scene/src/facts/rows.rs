@@ -23,8 +23,7 @@ pub(crate) enum Row {
 pub(crate) enum Rows {
     /// A lesson has a table of latencies in their place.
     Table,
-    /// A lesson about traffic has the latencies however flat they are, since its texts speak of them. It has stale copies only if
-    /// there are any.
+    /// A lesson about traffic has the latencies however flat they are, since its texts speak of them. It has no stale copies.
     Latencies,
     /// All rows, since it is not known what the run will bring.
     All,

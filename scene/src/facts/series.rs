@@ -1,7 +1,7 @@
 //! What a workload's timeline has for each bar: the latencies of its puts and gets, and the stale copies at its end.
 
 use super::grid::Grid;
-use super::load::{final_count, shown_since};
+use super::load::{final_count, is_lesson_on_traffic, shown_since};
 use super::totals::{MEDIAN, TAIL};
 use crate::View;
 use ringside_core::{Span, Time};
@@ -72,7 +72,8 @@ impl Series {
     pub(crate) fn of(view: &View<'_>, opposite: Option<&View<'_>>) -> Option<Self> {
         let run = view.recording;
         let grid = Grid::of(view, opposite)?;
-        let edges = sampled_edges(view, &grid);
+        // Sampling replays the run, and so doubles the time that a reader waits for a choice.
+        let edges = if is_lesson_on_traffic(run) { Vec::new() } else { sampled_edges(view, &grid) };
         let times: Vec<Time> = edges.iter().copied().map(just_before).collect();
         Some(Self {
             grid,

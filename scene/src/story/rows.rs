@@ -2,7 +2,7 @@
 
 use super::violation::{end_of_workloads, searched_events};
 use super::{Presentation, Scene};
-use crate::facts::load::planned_requests;
+use crate::facts::load::{is_lesson_on_traffic, planned_requests};
 use crate::facts::rows::Rows;
 use crate::{Selection, View};
 use ringside_sim::{Act, Recording};
@@ -39,7 +39,7 @@ pub(crate) fn of_lesson(recording: &Recording) -> Option<Rows> {
     if is_lesson(recording) {
         return Some(Rows::Table);
     }
-    (recording.is_of_lesson() && recording.own_acts().is_empty()).then_some(Rows::Latencies)
+    is_lesson_on_traffic(recording).then_some(Rows::Latencies)
 }
 
 /// A long story keeps all rows, since a player would have to simulate it before it could draw anything.

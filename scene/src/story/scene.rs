@@ -62,15 +62,23 @@ impl Story {
     /// Calls `look` with the scene at the view's moment. With `exact`, as after a single step, the subject is that of the last
     /// event instead of the last beat. A selected request takes precedence over both.
     pub fn show<T>(&self, view: &View<'_>, exact: bool, look: impl FnOnce(&Scene<'_>) -> T) -> T {
+        // Without `dyn`, each of the many callers would get its own copy of the code that builds a scene.
+        let mut look = Some(look);
+        let mut result = None;
+        self.visit(view, exact, &mut |scene| result = look.take().map(|look| look(scene)));
+        result.expect("every moment has one scene")
+    }
+
+    fn visit(&self, view: &View<'_>, exact: bool, look: &mut dyn FnMut(&Scene<'_>)) {
         let (beat, exact, selection) = self.focus(view, exact);
         let with_stand_in = with_stand_in_key(view, &selection);
         let shown = View { selection: with_stand_in.as_ref().unwrap_or(&selection), ..*view };
         let without_stand_in = with_stand_in.is_some().then_some(&selection);
-        look(&Scene { exact, without_stand_in, ..Scene::new(shown, self, beat) })
+        look(&Scene { exact, without_stand_in, ..Scene::new(shown, self, beat) });
     }
 
     /// What a scene at the view's moment is about: its beat, whether the caption describes just the last event, and the selected
-    /// key and request. This is separate from [`Story::show`], which is generic and so is compiled once for each caller.
+    /// key and request.
     fn focus(&self, view: &View<'_>, exact: bool) -> (Beat, bool, Selection) {
         let mut beat = self.at(view.position);
         if beat.is_outshone && !exact {

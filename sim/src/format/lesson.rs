@@ -172,8 +172,8 @@ fn stop(
     }
     let say = table.get("say").map_or(Ok(String::new()), |item| text(&item, Lesson::MAX_TEXT))?;
     let (question, task) = (question(table)?, task(table, deeds, known)?);
-    let views = [&schema::VIEWS.map(|name| (name, name))[..], &[("sequence", "spacetime")]].concat();
-    let view = table.get("view").map(|item| item.choice(&views)).transpose()?;
+    let view =
+        table.get("view").map(|item| item.choice(&schema::VIEWS.map(|name| (name, name)))).transpose()?;
     let mut stop = Stop { when, name: String::new(), say, view, versus: None, question, task };
     let number = 1 + earlier.iter().filter(|other| kind(other) == kind(&stop)).count();
     let numbered = || Ok(format!("{} {number}", kind(&stop)));

@@ -1,7 +1,7 @@
 //! A cache for what is derived from a growing run, such as the count of its requests. A branch inherits what it shares with its origin.
 
 use super::Recording;
-use std::any::Any;
+use std::any::{Any, TypeId};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 /// A value that is derived from a run, and brought up to date as the run grows.
@@ -32,6 +32,15 @@ impl Derived {
         inherited
     }
 
+    /// Takes out the entry of a type. Unlike [`Recording::derived`], this is compiled only once.
+    fn take(&self, of: TypeId) -> Option<Entry> {
+        self.entries().extract_if(.., |entry| (*entry.value).type_id() == of).last()
+    }
+
+    fn put(&self, value: Arc<dyn Any + Send + Sync>) {
+        self.entries().push(Entry { value, valid_until: None });
+    }
+
     fn entries(&self) -> MutexGuard<'_, Vec<Entry>> {
         // A value is taken out while it changes, so a panic leaves none half-updated.
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
@@ -47,7 +56,7 @@ impl Clone for Derived {
 impl Recording {
     /// Calls `update` with the run's derived value of this type. `update` may ask for a value of another type.
     pub(crate) fn derived<T: Derivation, R>(&self, update: impl FnOnce(&mut T) -> R) -> R {
-        let known = self.derived.entries().extract_if(.., |entry| entry.value.is::<T>()).last();
+        let known = self.derived.take(TypeId::of::<T>());
         let valid_until = known.as_ref().and_then(|entry| entry.valid_until);
         let mut shared: Arc<T> = known.and_then(|entry| entry.value.downcast().ok()).unwrap_or_default();
         let value = Arc::make_mut(&mut shared);
@@ -55,7 +64,7 @@ impl Recording {
             value.rewind(self, position);
         }
         let result = update(value);
-        self.derived.entries().push(Entry { value: shared, valid_until: None });
+        self.derived.put(shared);
         result
     }
 }

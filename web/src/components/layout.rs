@@ -110,6 +110,9 @@ pub(super) fn layout(page: &Page, width: Width) -> Html {
         Mode::Screen(screen) => return with_screen(page, screen),
         Mode::Playground | Mode::Lecture => "main story",
         Mode::Lesson if step::pins_picture(page) => "main story learning picture-pinned",
+        Mode::Lesson if page.session().stop_here().is_some_and(|stop| stop.question.is_some()) => {
+            "main story learning asks"
+        }
         Mode::Lesson => "main story learning",
         Mode::Challenge => "main story taught designing",
         Mode::Workbench if is_taught => "main bench taught",

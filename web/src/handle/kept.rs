@@ -38,10 +38,12 @@ impl Handle {
         true
     }
 
-    /// Calls `look` with the kept session that the visitor has left last, apart from lessons; `None` if there is none.
+    /// Calls `look` with the kept session that the visitor has left last, apart from the course; `None` if there is none.
     pub(crate) fn with_run_before_lessons<T>(&self, look: impl FnOnce(&Session) -> T) -> Option<T> {
-        let is_lesson = |session: &&Session| session.lesson().is_some() && session.name().is_some();
-        self.0.kept.borrow().iter().rfind(|session| !is_lesson(session)).map(look)
+        let is_of_course = |session: &&Session| {
+            session.name().is_some() && (session.lesson().is_some() || session.challenge().is_some())
+        };
+        self.0.kept.borrow().iter().rfind(|session| !is_of_course(session)).map(look)
     }
 
     /// Closes the counterexample on the stage and returns to the visitor's own run. Returns whether there was one to close.

@@ -119,6 +119,10 @@ fn generate(
     name: &str,
 ) -> Result<[PathBuf; 2], Failure> {
     let mut bindgen = tools.command("wasm-bindgen");
+    if profile == Profile::Release {
+        // wasm-opt orders the functions by name, and mangled names bring similar code closer together.
+        bindgen.arg("--no-demangle");
+    }
     run(bindgen
         .args(["--target=web", "--no-typescript", "--out-name", name, "--out-dir"])
         .arg(folder)

@@ -64,10 +64,10 @@ pub(super) fn gossip(
     let mut lead = match learned {
         None => format!("{to} learns nothing new from {from}."),
         Some((advanced, members)) if members.is_empty() => {
-            format!("{to} learns newer heartbeats of {} from {from}.", text::nodes(view, advanced))
+            format!("{to} learns newer heartbeats of {} from {from}.", text::few(view, advanced))
         }
         Some((_, members)) => {
-            format!("{to} learns from {from} the new status of {}.", text::nodes(view, members))
+            format!("{to} learns from {from} the new status of {}.", text::few(view, members))
         }
     };
     let rest = match exchange {

@@ -78,7 +78,8 @@ impl Shape {
     pub(super) const fn of(rows: Rows, row: Row, trend: Trend) -> Self {
         match (rows, row, trend) {
             (Rows::Table, ..)
-            | (Rows::Latencies | Rows::Chosen(_), _, Trend::Zero)
+            | (Rows::Latencies, Row::StaleCopies, _)
+            | (Rows::Chosen(_), _, Trend::Zero)
             | (_, Row::Latency(_), Trend::Zero) => Self::Absent,
             (Rows::Chosen(_), _, Trend::Flat) => Self::Line,
             (Rows::Latencies | Rows::All | Rows::Chosen(_), ..) => Self::Plot,

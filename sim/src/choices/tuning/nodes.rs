@@ -5,8 +5,8 @@ use crate::model::act::Act;
 use crate::model::scenario::{Scenario, ScenarioFile};
 use crate::model::setup::Setup;
 use crate::support::names::node_name;
-use ringside_core::NodeId;
 use ringside_core::ring::Placement;
+use ringside_core::{NodeId, Span, Time};
 
 /// The values of the slider. One more node matters most in a small cluster.
 const COUNTS: [u32; 17] = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 12, 15, 20, 25, 30, 40, MOST];
@@ -79,6 +79,7 @@ impl Tuner {
     /// be true.
     pub(super) fn file_with_nodes(&self, count: u32) -> ScenarioFile {
         let file = self.file().with_acts(self.original().run().acts()).without_offers().without_callouts();
+        let file = self.shown.map_or_else(|| file.clone(), |shown| self.up_to(&file, shown));
         file.edited(|Scenario { setup, steps, expectations, challenge, .. }| {
             let before = founders(setup);
             setup.names = names(setup, count);
@@ -96,6 +97,27 @@ impl Tuner {
             }
             expectations.clear();
             *challenge = None;
+        })
+    }
+
+    /// The story's file without the steps after a moment, and without nodes that would join only then.
+    fn up_to(&self, file: &ScenarioFile, shown: Time) -> ScenarioFile {
+        /// The run goes on for this long, so that the moment is not drawn as its end.
+        const BEYOND: Span = Span::from_millis(100);
+        let run = self.original().run();
+        let happened = run.steps_by(run.position_at(shown));
+        if happened.iter().all(|has_happened| *has_happened) {
+            return file.clone();
+        }
+        file.edited(|Scenario { setup, steps, until, .. }| {
+            let mut happened = happened.into_iter();
+            steps.retain(|_| happened.next() == Some(true));
+            *until = Some((shown + BEYOND).since(Time::ZERO));
+            let count = founders(setup);
+            if steps.iter().flat_map(|step| step.act.nodes()).all(|node| node.0 < count) {
+                setup.names.truncate(count as usize);
+                setup.joiners = 0;
+            }
         })
     }
 }

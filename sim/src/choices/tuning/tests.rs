@@ -135,6 +135,28 @@ fn another_number_of_nodes_gives_the_run_of_the_file_with_that_number() {
 }
 
 #[test]
+fn a_lessons_last_stop_repeats_only_the_steps_before_it_under_another_number_of_nodes() {
+    let text = format!(
+        "ringside = 2
+        step = [{PUT}, {{ at = '2s', join = 'F' }}, {{ at = '9s', crash = 'E' }}]
+        lesson = {{ tune = ['nodes'], stop = [{{ at = '10s' }}, {{ at = '1s' }}] }}"
+    );
+    let file = ScenarioFile::parse(&text).unwrap();
+    let [of_lesson, of_figure] = [Tuner::of_lesson(&file), Tuner::new(Recording::open(file, Vec::new()))]
+        .map(|tuner| {
+            let tuner = tuner.unwrap();
+            assert_eq!(tuner.node_counts()[0], 5);
+            tuner.tell(&chosen(&tuner, &[Pick::Nodes(7)]).unwrap()).unwrap()
+        });
+    assert_eq!(
+        [&of_lesson, &of_figure].map(|told| (told.actions().len(), told.run().setup().names.len())),
+        [(1, 7), (3, 8)]
+    );
+    let [short, whole] = [&of_lesson, &of_figure].map(|told| told.run().trace().requests()[0].end.clone());
+    assert_eq!(short, whole);
+}
+
+#[test]
 fn added_nodes_take_no_name_that_is_in_use_and_other_choices_apply_to_them_too() {
     let named = tuner(&format!("cluster = {{ nodes = ['db', 'B', 'x'] }}\nstep = [{PUT}]"));
     let choices = chosen(&named, &[Pick::Nodes(5), Pick::Vnodes(2), setting(Tunable::W, "3")]).unwrap();

@@ -6,13 +6,13 @@ use crate::format::Versus;
 use crate::model::act::Act;
 use crate::model::challenge::Tunable;
 use crate::model::limits::check_key;
-use crate::model::scenario::ScenarioFile;
+use crate::model::scenario::{ScenarioFile, When};
 use crate::model::setup::Setup;
 use crate::model::tune::{Knob, Tune};
 use crate::recording::{Recasting, Recording, Telling};
 use crate::support::spelling::text::{listed, quoted};
 use ringside_core::ring::Placement;
-use ringside_core::{Key, NodeId};
+use ringside_core::{Key, NodeId, Time};
 
 /// Limits of the vnodes slider, which doubles the number of tokens at each step: tokens per node, and tokens on the whole ring.
 const MOST_VNODES: u32 = 256;
@@ -26,6 +26,8 @@ pub struct Tuner {
     cases: Cases,
     /// The keys of `[cluster]` that any case sets.
     set_by_cases: Vec<&'static str>,
+    /// The only moment that the reader sees, if that is known. Another number of nodes then needs no later step.
+    pub(super) shown: Option<Time>,
 }
 
 impl Tuner {
@@ -40,6 +42,7 @@ impl Tuner {
             original: Telling::of(original),
             cases: Cases::default(),
             set_by_cases: Vec::new(),
+            shown: None,
         })
     }
 
@@ -114,7 +117,9 @@ impl Tuner {
     pub fn of_lesson(file: &ScenarioFile) -> Result<Self, String> {
         let tuner = Self::new(Recording::open(file.without_offers(), Vec::new()))?;
         file.lesson_tune().knobs().try_for_each(|knob| tuner.check(knob, None))?;
-        Ok(tuner)
+        let last = file.scenario().lesson.iter().flat_map(|lesson| &lesson.stops).last();
+        let shown = last.and_then(|stop| if let When::At(at) = stop.when { Some(at) } else { None });
+        Ok(Self { shown, ..tuner })
     }
 
     /// The story as its author wrote it.

@@ -28,6 +28,7 @@ pub fn aliases(word: &str) -> &'static [&'static str] {
         "hint_window" => &["max_hint_window"],
         "hinted_handoff" => &["hinted_handoff_enabled"],
         "last-write-wins" => &["lww"],
+        "spacetime" => &["sequence"],
         "off" => &["none"],
         _ => &[],
     }

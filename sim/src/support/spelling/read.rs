@@ -207,11 +207,17 @@ impl<'t> Item<'t> {
 
     /// Reads one of the given words and returns what it stands for.
     pub(crate) fn choice<T: Copy>(&self, choices: &[(&'static str, T)]) -> Read<T> {
-        let words = || choices.iter().map(|(word, _)| *word);
+        let words: Vec<&'static str> = choices.iter().map(|(word, _)| *word).collect();
+        Ok(choices[self.index_among(&words)?].1)
+    }
+
+    /// The part of [`Item::choice`] that is not compiled again for each type.
+    fn index_among(&self, words: &[&'static str]) -> Read<usize> {
+        let words = || words.iter().copied();
         let all = || words().map(|word| format!("\"{word}\"")).collect::<Vec<_>>().join(" or ");
         let text = self.string(all())?;
-        if let Some((_, choice)) = choices.iter().find(|(word, _)| means(text, word)) {
-            return Ok(*choice);
+        if let Some(index) = words().position(|word| means(text, word)) {
+            return Ok(index);
         }
         if let Some(message) = not_modelled(text) {
             return Err(self.error(message));

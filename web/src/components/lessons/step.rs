@@ -39,11 +39,19 @@ pub(crate) fn Lesson() -> Html {
         }
     } else {
         let key = format!("{} {step}", session.name().unwrap_or_default());
-        let head = html! { <div class="lesson-head" key="head">{ head(&page, lesson) }</div> };
+        let title = &session.recording().scenario().title;
+        let title = authored(&page, if title.is_empty() { "Lesson" } else { title });
         let body = html! { <div class="lesson-body" {key}>{ for current.map(|current| offers(&page, &current)) }</div> };
         let list = html! { <key="list">if session.name().is_some() { <LessonList/> }</> };
-        // In a narrow window, the question comes right below its picture.
-        if is_narrow { [body, head, list] } else { [head, body, list] }.into_iter().collect()
+        // A narrow window has the question right below its picture, and the title in its bar.
+        if is_narrow {
+            let head = head(&page, lesson, Html::default());
+            [html! { <h2 key="title" class="off-screen">{ title }</h2> }, body, head, list]
+                .into_iter()
+                .collect()
+        } else {
+            [head(&page, lesson, html! { <h2>{ title }</h2> }), body, list].into_iter().collect()
+        }
     };
     html! { <section class="lesson" aria-label="Lesson" data-judged={session.is_judged().to_string()}>{ parts }</section> }
 }
@@ -89,7 +97,7 @@ fn use_progress(page: &Page) {
 }
 
 /// The way back to the playground, the lesson's title, and its steps.
-fn head(page: &Page, lesson: &lesson::Lesson) -> Html {
+fn head(page: &Page, lesson: &lesson::Lesson, title: Html) -> Html {
     let leave = {
         let page = page.clone();
         move |event: MouseEvent| {
@@ -97,15 +105,13 @@ fn head(page: &Page, lesson: &lesson::Lesson) -> Html {
             opening::show_playground(&page);
         }
     };
-    let session = page.session();
-    let title = &session.recording().scenario().title;
     html! {
-        <>
+        <div class="lesson-head" key="head">
             <a class="home" href="#" onclick={leave}>{ "Your cluster" }</a>
-            <h2>{ authored(page, if title.is_empty() { "Lesson" } else { title }) }</h2>
+            { title }
             { place(page, lesson) }
-            { steps(page, lesson, session.shown_step()) }
-        </>
+            { steps(page, lesson, page.session().shown_step()) }
+        </div>
     }
 }
 

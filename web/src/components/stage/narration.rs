@@ -18,6 +18,8 @@ use yew::prelude::*;
 const LONG: usize = 130;
 /// Sentences of more bytes than this are set smaller still on a phone.
 const VERY_LONG: usize = 150;
+/// An author's text is set smaller only beyond this many bytes of Markdown, since a lesson's caption can grow.
+const LONG_TEXT: usize = 160;
 
 #[function_component]
 pub(crate) fn Narration() -> Html {
@@ -71,7 +73,9 @@ pub(crate) fn Narration() -> Html {
     let prelude = prelude.map(|words| html! { <strong class="prelude">{ words }{ " " }</strong> });
     let sentence = html! { <>{ for prelude }<b {class}>{ lead }</b>{ " " }{ rest }</> };
     let authored = session.lesson_caption().filter(|_| mode == Mode::Lesson);
-    let (sentence, long) = authored.map_or((sentence, long), |text| (markdown::authored(&page, &text), None));
+    let (sentence, long) = authored.as_ref().map_or((sentence, long), |text| {
+        (markdown::authored(&page, text), (text.len() > LONG_TEXT).then_some("long"))
+    });
     let playing = session.playing();
     let differs = use_memo((session.generation(), session.position(), playing), |(.., playing)| {
         !playing && !differences(session.recording(), &session.snapshot()).is_empty()
@@ -110,16 +114,18 @@ pub(crate) fn Narration() -> Html {
     let is_about_traffic = reports_traffic || page.with_scene(|scene| scene.beat().is_workload());
     // While playing, most sentences change too fast to be read out: only the status is announced.
     let is_spoken = !playing || reports_traffic;
+    // An answer changes the status, which must not repeat the author's text.
+    let is_spoken_apart = yields || authored.is_some();
     let is_at_rest = !playing && !yields;
     let offer = close_up::offer(&page);
     html! {
         <section ref={section} {class} aria-label="Narration" tabindex="0">
             if page.ui.lecture { { slide(&page) } }
             if !is_spoken { <p class={classes!("sentence", long)}>{ sentence.clone() }</p> }
-            <p class="status" data-spoken={(!yields).then_some("")}>
+            <p class="status" data-spoken={(!is_spoken_apart).then_some("")}>
                 if let Some(request) = session.spoken_request() { <span class="off-screen">{ request + " " }</span> }
-                if is_spoken { <span class={classes!("sentence", long)}>{ sentence }</span>{ " " } }
-                <span class={classes!(said, alarm)} data-spoken={yields.then_some("")}>{ status }</span>
+                if is_spoken { <span class={classes!("sentence", long)} data-spoken={authored.is_some().then_some("")}>{ sentence }</span>{ " " } }
+                <span class={classes!(said, alarm)} data-spoken={is_spoken_apart.then_some("")}>{ status }</span>
                 if !playing && !session.is_preloaded() { { warnings(&session) } }
             </p>
             // The playground's buttons keep their room during playback, so that the caption does not wrap again when they appear.
