@@ -166,6 +166,8 @@ fn back_shows_an_answered_step_from_its_top() {
     let visit = Visit::to("#s=write-path&stage=story&stop=2");
     let page = &visit.page;
     Hand::Finger.prepare(page);
+    // A step scrolls to its answers when it opens, and not when the window changes.
+    page.reload();
     let student = Student { page, place: "Replication".to_owned() };
     student.taps(".choice:first-child");
     student.reads_feedback("Not quite.");

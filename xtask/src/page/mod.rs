@@ -9,6 +9,7 @@
 mod article;
 mod editor;
 mod manual;
+mod scripts;
 mod serve;
 mod stills;
 mod template;
@@ -131,6 +132,9 @@ fn assemble(tools: &Toolbox, profile: Profile, native: figures::Build, folder: &
     editor::write(tools, profile, folder)?;
     template::write(tools.root(), &compiled, folder)?;
     figures::draw(tools, native, "page", folder)?;
+    if profile == Profile::Release {
+        scripts::OF_VISIT.into_iter().try_for_each(|name| scripts::strip(&folder.join(name)))?;
+    }
     release::stamp(folder)?;
     if profile == Profile::Release {
         licences::write(tools, &wasm::PACKAGES, WASM, folder)?;

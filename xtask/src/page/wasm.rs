@@ -130,22 +130,9 @@ fn generate(
     let [glue, wasm] = [".js", "_bg.wasm"].map(|end| folder.join(format!("{name}{end}")));
     if profile == Profile::Release {
         run(tools.wasm_opt().arg(&wasm).args(WASM_OPT).arg("--output").arg(&wasm))?;
-        let text = fs::read_to_string(&glue).map_err(|error| Failure::at(&glue, &error))?;
-        fs::write(&glue, stripped(&text)).map_err(|error| Failure::at(&glue, &error))?;
+        super::scripts::strip(&glue)?;
     }
     Ok([glue, wasm])
-}
-
-/// The glue without indentation, and without the doc comments that wasm-bindgen copies into it. They are a quarter of its download.
-/// Each comment begins and ends on a line of its own.
-fn stripped(glue: &str) -> String {
-    let mut is_in_docs = false;
-    let is_code = |line: &&str| {
-        let is_docs = is_in_docs || line.trim() == "/**";
-        is_in_docs = is_docs && line.trim() != "*/";
-        !is_docs
-    };
-    glue.split_inclusive('\n').filter(is_code).map(|line| line.trim_start_matches(' ')).collect()
 }
 
 /// The flags of rustc, with some that keep this machine's folders out of the page. Panics name their source file, so a
@@ -174,16 +161,4 @@ fn flags(tools: &Toolbox) -> OsString {
         }
     }
     flags
-}
-
-#[cfg(test)]
-mod tests {
-    use super::stripped;
-
-    #[test]
-    fn the_glue_loses_its_docs_and_keeps_its_code() {
-        let code = ["export class Cluster {\n", "    step() { return \"/** */\"; }\n}\n"];
-        let docs = "    /**\n     * Goes on.\n     */\n";
-        assert_eq!(stripped(&[docs, code[0], docs, code[1]].concat()), code.concat().replace("    ", ""));
-    }
 }
