@@ -100,17 +100,15 @@ fn the_sentence_is_seen_whole() {
           }
           return cut;
         })().then(done, (error) => done(String(error)));";
-    visit.reload_at("#s=late-clock");
     for (width, height) in [(1024, 768), LAPTOP] {
         page.resize(width, height);
+        visit.reload_at("#s=late-clock");
         let last = visit.to_end().of;
         assert_eq!(page.execute_async(cut_off, &[json!(last)]), json!([]), "{width} × {height}");
         // A lesson has no timeline, and its longest text is the introduction.
-        page.button("To start").click();
-        page.button("Fewer controls").click();
-        page.get("link", "Your cluster").wait();
+        visit.reload_at("#topic=late-clock");
+        page.region("Narration").wait_text("Last-write-wins");
         assert_eq!(page.region("Narration").eval("return this.scrollHeight - this.clientHeight <= 1"), true);
-        page.button("Workbench").click();
     }
     page.assert_no_errors();
 }
