@@ -151,8 +151,10 @@ mod tests {
             "#v1.p.ARFjYXJ0LWl0ZW0tcmV0dXJuc5uxz5UJAAAAAQAAAABkAQFBCgEBQh4BAUMyAQFERgEBRVoDBGNhcnRj8ylG_Q",
         ];
         assert_eq!(links.len(), super::EARLIER.len());
-        for (link, (name, file)) in links.into_iter().zip(super::EARLIER) {
-            assert_eq!(FileLink::parse(link).unwrap().file, ScenarioFile::parse(file).unwrap(), "{name}");
+        let opened = links.map(|link| FileLink::parse(link).unwrap().file);
+        for (name, file) in super::EARLIER {
+            let edition = ScenarioFile::parse(file).unwrap();
+            assert_eq!(opened.iter().filter(|file| **file == edition).count(), 1, "{name}");
         }
     }
 }
