@@ -40,20 +40,20 @@ const SCRIPT: &str = "const [of, done] = arguments, root = document.querySelecto
         done(took);
     })();";
 
-/// Uses each figure with `tune` or `cases` in the guide to tuning.
+/// Uses each figure with `tune` or `cases` on the tour's page about controls.
 pub(crate) fn controls(table: &mut Table) {
-    table.add("control of a figure to its picture, p95, slowest figure", slowest("tuning.md"), Some(50.0));
+    table.add("control of a figure to its picture, p95, slowest figure", slowest("controls.md"), Some(50.0));
 }
 
 /// Uses the examples of outages, which repeat a workload for each move.
 pub(crate) fn outage(table: &mut Table) {
-    table.add("slider of the example of an outage to its picture, p95", slowest("examples.md"), Some(200.0));
+    table.add("slider of the example of an outage to its picture, p95", slowest("traffic.md"), Some(200.0));
 }
 
-/// The 95th percentile of the slowest figure with `tune` or `cases` in a guide, in ms.
-fn slowest(guide: &str) -> f64 {
+/// The 95th percentile of the slowest figure with `tune` or `cases` on a page of the tour, in ms.
+fn slowest(page: &str) -> f64 {
     let manual =
-        std::fs::read_to_string(root().join("docs/guides").join(guide)).expect("the manual has this page");
+        std::fs::read_to_string(root().join("docs/tour").join(page)).expect("the manual has this page");
     let fences = manual.split("```ringside\n").skip(1).filter_map(|part| Some(part.split_once("```")?.0));
     let fences: Vec<&str> = fences
         .filter(|fence| ["#:player tune=", "#:player cases="].iter().any(|start| fence.starts_with(start)))

@@ -8,6 +8,8 @@ mod import;
 mod input;
 mod link;
 mod list;
+#[cfg(test)]
+mod manual;
 mod options;
 mod output;
 mod predict;

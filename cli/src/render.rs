@@ -28,7 +28,7 @@ A GIF plays the story with its captions, up to --at or to its outcome. It is 720
 pub(crate) struct Options {
     #[arg(help = input::HELP, value_parser = options::path())]
     file: PathBuf,
-    /// The moment, such as 120ms, 1.5s or end
+    /// The moment, such as 120ms, 1.5s or end [default: the main event]
     #[arg(long, value_name = "TIME")]
     at: Option<String>,
     /// Where a sequence diagram begins, such as 120ms

@@ -1,8 +1,5 @@
 //! `ringside schema`: the keys of scenario files as a JSON Schema, for editors.
 
-#[cfg(test)]
-mod manual;
-
 use crate::failure::Failure;
 use crate::print;
 use ringside_report::schema;

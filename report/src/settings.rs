@@ -21,8 +21,8 @@ pub fn settings(file: &ScenarioFile, config: &Config, capacity: Capacity) -> Map
     let entry = |(key, value): (String, String)| {
         // Only tables have a different syntax in JSON than in TOML.
         let value = match (key.as_str(), setup.placement) {
-            ("zones", _) => Json::Object(inserted(zones())),
-            ("centres", _) => Json::Object(by_datacenter(&|datacenter| json!(nodes(datacenter)))),
+            ("racks", _) => Json::Object(inserted(zones())),
+            ("datacenters", _) => Json::Object(by_datacenter(&|datacenter| json!(nodes(datacenter)))),
             ("n", _) if !setup.centres.is_empty() => {
                 Json::Object(by_datacenter(&|datacenter| json!(datacenter.copies)))
             }
@@ -36,9 +36,18 @@ pub fn settings(file: &ScenarioFile, config: &Config, capacity: Capacity) -> Map
             ("partitioning", Placement::Partitions(partitions)) => json!({ "partitions": partitions }),
             _ => serde_json::from_str(&value).unwrap_or(Json::String(value)),
         };
-        (key, value)
+        (name_in_json(&key).to_owned(), value)
     };
     inserted(file.settings().into_iter().map(entry))
+}
+
+/// Format 1 of the JSON has two keys of `[cluster]` under their aliases.
+fn name_in_json(key: &str) -> &str {
+    match key {
+        "racks" => "zones",
+        "datacenters" => "centres",
+        other => other,
+    }
 }
 
 #[cfg(test)]

@@ -88,11 +88,11 @@ export function fenced(text) {
 }
 
 /**
- * The title and the fence of each section of the manual's Examples.
- * @param {string} page
+ * The heading and the fence of each section of the manual's tour that has a fence.
+ * @param {string} tour
  */
-export function examplesIn(page) {
-  const sections = page.replaceAll("\r", "").matchAll(/^## (.+)\n[\s\S]*?^```ringside\n([\s\S]*?)^```/gm);
+export function examplesIn(tour) {
+  const sections = tour.replaceAll("\r", "").matchAll(/^## (.+)\n(?:(?!## ).*\n)*?```ringside\n([\s\S]*?)^```/gm);
   return Array.from(sections, ([, title, text]) => ({ title, text }));
 }
 

@@ -119,7 +119,7 @@ fn a_typed_scenario_with_a_corrected_mistake_gives_a_fence_with_the_same_picture
     page.get("tablist", "View").get("tab", "Sequence").click();
     page.combobox("Controls").choose("full");
     let fence = copied(page);
-    for part in ["view=spacetime", "controls=full", "# mine"] {
+    for part in ["view=sequence", "controls=full", "# mine"] {
         assert!(fence.contains(part), "no {part} in {fence}");
     }
     assert!(!fence.contains(" at="), "the cursor has set a moment: {fence}");
@@ -173,7 +173,7 @@ fn the_fence_of_a_comparison_compares_also_in_the_embed_dialog() {
     page.button("Embed").click();
     let block = page.textbox("Code block");
     let fence = page.poll(|| Some(block.value()).filter(|text| !text.is_empty()).ok_or_else(String::new));
-    assert!(fence.contains("view=spacetime") && fence.contains("versus=\"r=2 w=2\""), "{fence}");
+    assert!(fence.contains("view=sequence") && fence.contains("versus=\"r=2 w=2\""), "{fence}");
     page.press(keys::ESCAPE);
     page.button("Editor").click();
     settled(page);

@@ -49,7 +49,7 @@ fn two_durations_are_saved_from_the_block_and_give_way_to_a_readers_slider() {
     page.button("Embed").click();
     let block = page.textbox("Code block");
     assert!(
-        block.value().starts_with("```ringside\n#:player view=spacetime versus=\"w=3\"\n"),
+        block.value().starts_with("```ringside\n#:player view=sequence versus=\"w=3\"\n"),
         "{}",
         block.value()
     );

@@ -19,7 +19,7 @@ const ORDER: [&str; 10] = [
     "Request",
     "Settings",
     "Inspector",
-    "Space-time diagram",
+    "Sequence diagram",
     "Event log",
 ];
 
@@ -56,7 +56,7 @@ fn shortcuts_work_in_the_ring_and_in_the_diagram() {
     let visit = Visit::moving("#s=one-put-three-copies");
     let page = &visit.page;
     visit.slow_down();
-    for region in ["Ring", "Space-time diagram"] {
+    for region in ["Ring", "Sequence diagram"] {
         let region = page.region(region);
         region.press(keys::HOME);
         visit.wait_moment("Home", |now| now.event == 0);

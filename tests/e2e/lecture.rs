@@ -23,7 +23,7 @@ fn a_lecture_shows_ring_and_narration_and_goes_by_page_down_and_up() {
     visit.slow_down();
     page.button("More").click();
     page.button("Lecture mode").click();
-    page.region("Space-time diagram").wait_gone();
+    page.region("Sequence diagram").wait_gone();
     page.status().wait_text("Page Down goes on, Page Up goes back, Esc leaves");
     for gone in ["Inspector", "Event log", "Transport", "Settings"] {
         assert!(!page.region(gone).exists(), "{gone}");
@@ -72,7 +72,7 @@ fn a_lecture_shows_ring_and_narration_and_goes_by_page_down_and_up() {
     page.press(keys::PAGE_UP);
     page.status().wait_text(introduction.trim());
     page.press(keys::ESCAPE);
-    page.region("Space-time diagram").wait();
+    page.region("Sequence diagram").wait();
     assert_eq!(
         page.execute("return getComputedStyle(document.documentElement).fontSize", &[]),
         json!("16px")

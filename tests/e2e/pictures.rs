@@ -27,7 +27,7 @@ fn every_view_is_saved_as_svg_and_png_under_the_name_of_its_scenario() {
     };
     for (view, file) in [
         ("Ring", "merkle-trees-24ms"),
-        ("Sequence", "merkle-trees-24ms-spacetime"),
+        ("Sequence", "merkle-trees-24ms-sequence"),
         ("Charts", "merkle-trees-24ms-charts"),
     ] {
         dialog.get("combobox", "View").choose(view);

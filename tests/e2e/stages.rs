@@ -13,7 +13,7 @@ fn a_story_has_less_on_the_page_and_the_same_run() {
     for name in ["Narration", "Ring"] {
         page.region(name).wait();
     }
-    for name in ["Inspector", "Space-time diagram", "Event log"] {
+    for name in ["Inspector", "Sequence diagram", "Event log"] {
         assert!(!page.region(name).exists(), "{name} is left out");
     }
     go_on_to(page, 2);
@@ -24,7 +24,7 @@ fn a_story_has_less_on_the_page_and_the_same_run() {
     page.resize_to(LAPTOP);
 
     page.button("Workbench").click();
-    for name in ["Inspector", "Space-time diagram", "Event log"] {
+    for name in ["Inspector", "Sequence diagram", "Event log"] {
         page.region(name).wait();
     }
     page.region("Lesson").wait_text("step 2 of 5");

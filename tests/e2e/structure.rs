@@ -20,7 +20,7 @@ fn is_sound(visit: &Visit, when: &str) {
     assert_eq!(count("h1"), 1, "{when}");
     assert_eq!(page.all("main").count(), 1, "{when}");
     assert_eq!(page.all("banner").count(), 1, "{when}");
-    for name in ["Narration", "Ring", "Space-time diagram", "Inspector", "Event log"] {
+    for name in ["Narration", "Ring", "Sequence diagram", "Inspector", "Event log"] {
         assert_eq!(page.region(name).count(), 1, "{when}: region {name}");
     }
     assert_eq!(count("[role=status]"), 1, "{when}");

@@ -186,7 +186,7 @@ fn fewer_controls_leave_the_playground_layout_and_the_url_remembers_it() {
     page.wait_until("the URL says so", "location.hash === '#s=sandbox&stage=story'");
     assert_eq!(place(), "Playground");
     assert_eq!(["Ring", "Narration", "Transport"].map(sections), [1; 3]);
-    assert_eq!(["Space-time diagram", "Event log", "Settings"].map(sections), [0; 3]);
+    assert_eq!(["Sequence diagram", "Event log", "Settings"].map(sections), [0; 3]);
     assert!(text_of(page, ".about").contains("An empty cluster"));
 
     page.button("Workbench").click();

@@ -1,4 +1,4 @@
-//! The figures of `docs/guides/tuning.md`, with a mouse, a finger and the keyboard. `player/tests/stage/tuned.rs` has their rules.
+//! The figures of `docs/tour/controls.md`, and a loop, with a mouse, a finger and the keyboard. `player/tests/stage/tuned.rs` has their rules.
 
 use super::Host;
 use ringside_tests::browser::hand::{DRAGS_RIGHT, Hand, SWIPES_UP, TAPS, middle};
@@ -7,9 +7,9 @@ use serde_json::json;
 
 /// The manual's fence with this in its first line.
 pub(super) fn fence(option: &str) -> String {
-    let page = std::fs::read_to_string(root().join("docs/guides/tuning.md"))
-        .expect("the manual has this page")
-        .replace('\r', "");
+    let read =
+        |name| std::fs::read_to_string(root().join("docs/tour").join(name)).expect("it is in the tour");
+    let page = ["controls.md", "export.md"].map(read).concat().replace('\r', "");
     let mut fences = page.split("```ringside\n").skip(1).filter_map(|part| Some(part.split_once("```")?.0));
     let text = fences
         .find(|text| text.lines().next().is_some_and(|line| line.contains(option)))

@@ -1,7 +1,7 @@
 //! Every link and picture of the built manual leads to a file of the site, and to an element of it.
 
 use super::{files, read};
-use ringside_tests::browser::dist;
+use ringside_tests::browser::{Browser, Site, dist, root};
 use std::path::Path;
 
 /// The values of the attributes that name a file. Code is no markup: its angle brackets are escaped.
@@ -41,6 +41,34 @@ fn none_is_broken() {
         broken.extend(dead.map(|target| format!("{}: {target}", page.display())));
     }
     assert!(broken.is_empty() && all > 500, "of {all}: {broken:#?}");
+}
+
+#[test]
+#[ignore = "needs the manual: cargo xtask test"]
+fn every_redirect_leads_to_a_page_or_a_section() {
+    let book: toml::Table = read(&root().join("docs/book/book.toml")).parse().unwrap();
+    let redirects = book["output"]["html"]["redirect"].as_table().unwrap();
+    assert!(redirects.len() > 50);
+    for (old, new) in redirects {
+        let page = dist().join(format!("manual{}", old.split('#').next().unwrap()));
+        assert!(leads_somewhere(&page, new.as_str().unwrap()), "{old} leads to {new}");
+    }
+}
+
+#[test]
+#[ignore = "needs the manual and Chromium: cargo xtask test"]
+fn the_old_url_of_a_page_or_a_section_opens_the_new_one() {
+    let site = Site::start(&dist(), &[]);
+    let page = Browser::start();
+    for (old, new) in [
+        ("guides/examples.html", "tour/ring.html"),
+        ("guides/examples.html#a-rack-fails", "tour/datacenters.html#a-rack-fails"),
+        ("reference/claims.html#guarantees", "reference/properties.html#guarantees"),
+        ("reference/scenario-format.html#hinted-handoff", "reference/model.html#hinted-handoff"),
+    ] {
+        page.open_raw(&site.url(&format!("manual/{old}")));
+        page.wait_until(new, &format!("location.href === '{}'", site.url(&format!("manual/{new}"))));
+    }
 }
 
 #[test]

@@ -165,7 +165,7 @@ fn the_page_links_to_the_manual_and_its_search_finds_a_setting() {
 fn a_fence_shows_without_the_wasm_and_the_controls_of_a_tall_one_stay_in_view() {
     let site = Site::start(&dist(), &[]);
     site.withhold(".wasm", usize::MAX);
-    let page = open(&site, "manual/guides/examples.html");
+    let page = open(&site, "manual/tour/traffic.html");
     page.resize(390, 500);
     let parts = "[...document.querySelectorAll('ringside-player')].map((it) => it.shadowRoot.querySelector('.still.tall'))";
     page.wait_until("a still is taller than the window", &format!("(window.tall = {parts}.find(Boolean))"));

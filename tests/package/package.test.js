@@ -190,7 +190,7 @@ test("render applies its options", () => {
 test("render reads #:player lines, and its options win", () => {
   const [plain, lined] = [write("plain.toml", SCENARIO), write("lined.toml", `#:player bare at=end view=spacetime height=300\n${SCENARIO}`)];
   const svg = (...args) => run("render", ...args).stdout;
-  assert.match(svg(lined), /^<svg [^>]*data-view="spacetime"[^>]*data-lead=""/);
+  assert.match(svg(lined), /^<svg [^>]*data-view="sequence"[^>]*data-lead=""/);
   assert.equal(svg(lined), svg("--bare", plain, "--at", "1h", "--view", "spacetime"));
   assert.notEqual(svg(lined, "--from=1h"), svg(lined));
   assert.equal(svg(lined, "--bare=false", "--at=2ms", "--view=ring"), svg(plain, "--at=2ms"));

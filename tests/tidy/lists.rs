@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use ringside_scene::StageView;
 use ringside_scene::figure::Request;
+use ringside_sim::vocabulary::aliases;
 use serde_json::Value;
 
 use super::{files, read, root};
@@ -38,9 +39,11 @@ fn scenario_files_types_and_the_manual_know_every_view() {
         views,
         "VIEWS in sim/src/format/schema.rs"
     );
-    assert_eq!(quoted(&between("web/package/types/index.d.ts", "type View =", ";"), '"'), views);
-    let attribute = between("docs/reference/player.md", "| `view` |", "\n");
-    assert!(views.is_subset(&quoted(&attribute, '`')), "docs/reference/player.md: {attribute}");
+    let spellings = views.iter().flat_map(|view| aliases(view)).chain(&views).copied().collect();
+    assert_eq!(quoted(&between("web/package/types/index.d.ts", "type View =", ";"), '"'), spellings);
+    let table = between("docs/reference/views.md", "| `view` | shows |\n", "\n\n");
+    let listed = table.lines().filter_map(|row| row.split('`').nth(1));
+    assert_eq!(listed.collect::<BTreeSet<_>>(), views, "views.md");
 }
 
 #[test]

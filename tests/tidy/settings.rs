@@ -130,5 +130,5 @@ fn no_fixed_setting_reads_as_before_in_a_comparison() {
         }
     }
     let names: Vec<&str> = refused.iter().map(|(name, _)| *name).collect();
-    assert_eq!(names, ["nodes", "preset", "zones", "centres"], "{refused:?}");
+    assert_eq!(names, ["nodes", "preset", "racks", "datacenters"], "{refused:?}");
 }

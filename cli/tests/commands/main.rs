@@ -10,6 +10,7 @@ mod gif;
 mod import;
 mod lesson;
 mod link;
+mod manual;
 mod predict;
 mod render;
 mod ring;

@@ -58,7 +58,7 @@ fn what_makes_no_sense_is_said_with_status_2() {
         (&["--bare=maybe"], "--bare=\"maybe\" is neither true nor false"),
         (
             &["--view", "map"],
-            "the views are: ring, cluster, quorum, spacetime, versions, merkle, gossip, rebalancing, members, charts",
+            "the views are: ring, cluster, quorum, sequence, versions, merkle, gossip, rebalancing, members, charts",
         ),
         (&["--theme", "pink"], "neither light nor dark"),
         (&["--size", "9x9"], "640x480"),

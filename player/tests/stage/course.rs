@@ -283,7 +283,7 @@ fn the_lesson_on_hashing_speaks_of_no_quorum() {
 fn a_stop_can_ask_for_every_view() {
     let key = format::stop().into_iter().find(|key| key.name == "view").unwrap();
     let Shape::Words(names) = key.shape else { panic!("a view is one of some words") };
-    assert_eq!(names().join(", "), StageView::names());
+    assert_eq!(names(), StageView::ALL.iter().map(|view| view.name()).collect::<Vec<_>>());
 }
 
 #[test]

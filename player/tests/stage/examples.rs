@@ -1,9 +1,10 @@
-//! The figures of the manual, drawn from its own fences and players, and other placed rings and small trees.
+//! The figures of the README, the article and the reference, and other placed rings and small trees.
 //!
-//! `RINGSIDE_WRITE=1 cargo test -p ringside-player examples` writes their pictures.
+//! `RINGSIDE_WRITE=1 cargo test -p ringside-player --test stage` writes their pictures.
 
 use crate::common::{Visit, described, look, texts};
 use crate::pictures::collisions;
+use crate::tour::fences;
 use ringside_player::{Seek, Session};
 use ringside_scene::figure::Request;
 use ringside_scene::{Size, StageView};
@@ -12,73 +13,11 @@ use ringside_sim::{Recording, ScenarioFile};
 use std::collections::BTreeSet;
 use std::fs;
 
-const DOCS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs");
-const ROOMS: [Size; 2] = [Size { width: 700.0, height: 400.0 }, Size { width: 360.0, height: 370.0 }];
+pub(crate) const DOCS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs");
+pub(crate) const ROOMS: [Size; 2] =
+    [Size { width: 700.0, height: 400.0 }, Size { width: 360.0, height: 370.0 }];
 
-/// Each figure by the name of its picture, with the texts that it must show, and those that it must not.
-const FIGURES: [(&str, &[&str], &[&str]); 28] = [
-    (
-        "join",
-        &["k1 at 5", "k2 at 38", "k3 at 90", "C → E", "10", "30", "45", "55", "80", "1 of 3 keys moved"],
-        &[],
-    ),
-    ("successors", &["cart at 4", "A", "G", "0", "60", "1", "2", "3", "tea"], &["4"]),
-    ("versions", &["D1", "D2", "D3", "D4", "D5", "[Sx:3, Sy:1, Sz:1]"], &[]),
-    ("stale", &["milk", "eggs", "Bob", "✕ Stale read", "Fresh read"], &["put milk"]),
-    ("overlap", &["kv-2", "in both", "✕ Stale read", "Fresh read"], &[]),
-    ("vnodes", &["A", "D"], &["nothing"]),
-    ("gossip", &["D", "F"], &["none yet"]),
-    ("hint", &["cart at 2", "tea", "hint for C"], &[]),
-    ("merkle", &["k1", "k2", "k3", "k4", "k5", "k6", "k7", "k8", "b", "was “a”"], &[]),
-    (
-        "read-repair",
-        &["Alice", "Bob", "down", "eggs", "milk", "read repair"],
-        &["Not shown: Alice’s earlier put"],
-    ),
-    ("quiz", &["cart at 5", "tea"], &["Fresh read", "Bob"]),
-    ("challenge", &["milk", "tea", "✕ Stale read"], &[]),
-    ("walk", &["45", "1", "2", "3"], &["4 nodes"]),
-    ("clock", &["first", "clock +3 s", "✕ stale"], &[]),
-    (
-        "slide",
-        &["Jürgen schreibt neu", "ausgefallen", "in beiden Quoren", "gelesen: R = 3"],
-        &["down", "in both"],
-    ),
-    ("post-mortem", &["put price = 12", "10", "✕ stale", "repair", "down"], &["read", "hashes", "12 @ 2 ms"]),
-    ("returning", &["delete user", "tombstone collected", "anti-entropy", "Ann", "✕ stale"], &["hashes"]),
-    ("racks", &["r1", "r2", "r3", "tea", "nothing"], &[]),
-    ("latency", &["8 ms", "80 ms", "slow"], &[]),
-    ("outage", &["C down", "D down", "0 stale"], &["0 failed"]),
-    ("scoreboard", &["Failed requests", "Stale gets", "Strict quorum", "Sloppy quorum"], &[]),
-    ("hints", &["B down", "0 stale", "0 failed", "Stale copies"], &[]),
-    ("slow-node", &["B slow", "R = 3", "0 failed", "Gets"], &[]),
-    ("hot-key", &["key1: 61 %", "on B, C and D", "0 failed"], &[]),
-    ("one-server", &["✕ overloaded", "✕ 280 of 550 failed"], &["0 failed"]),
-    ("growth", &["✕ 355 of 7,250 failed", "5 nodes join"], &["0 failed", "overloaded"]),
-    ("hot-key-overload", &["key1: 62 %", "✕ overloaded"], &["0 failed"]),
-    ("survivors", &["C down", "✕ overloaded"], &["0 failed"]),
-];
-
-/// Each fence, with the name of the picture that follows it.
-fn fences() -> Vec<(String, String)> {
-    let page = fs::read_to_string(format!("{DOCS}/guides/examples.md"))
-        .expect("the manual has this page")
-        .replace('\r', "");
-    let named = |part: &str| {
-        let (fence, rest) = part.split_once("```\n").expect("the fence ends");
-        let name = rest
-            .split_once("figures/example-")
-            .expect("a picture follows")
-            .1
-            .split_once(".svg")
-            .expect("it is an SVG file")
-            .0;
-        (name.to_owned(), fence.to_owned())
-    };
-    page.split("```ringside\n").skip(1).map(named).collect()
-}
-
-fn rendered(fence: &str, room: Size) -> String {
+pub(crate) fn rendered(fence: &str, room: Size) -> String {
     let (mut request, file) = Request::of_file(fence.as_bytes()).expect("its options are valid");
     request.set("theme", "light").expect("it is a theme");
     request.size = Some(room);
@@ -87,7 +26,7 @@ fn rendered(fence: &str, room: Size) -> String {
         .expect("it has a figure")
 }
 
-fn assert_is_stored(name: &str, svg: &str) {
+pub(crate) fn assert_is_stored(name: &str, svg: &str) {
     let path = format!("{DOCS}/{name}");
     if std::env::var_os("RINGSIDE_WRITE").is_some() {
         fs::write(&path, svg).expect("the manual can be written");
@@ -96,11 +35,11 @@ fn assert_is_stored(name: &str, svg: &str) {
     assert!(stored.replace('\r', "") == svg, "{path} is outdated; set RINGSIDE_WRITE=1");
 }
 
-fn svg_texts(svg: &str) -> Vec<&str> {
+pub(crate) fn svg_texts(svg: &str) -> Vec<&str> {
     svg.split("</text>").filter_map(|part| Some(part.rsplit_once('>')?.1)).collect()
 }
 
-fn at_end(keys: &str) -> Session {
+pub(crate) fn at_end(keys: &str) -> Session {
     let mut session = Session::open(ScenarioFile::parse(keys).expect("it is valid"), Vec::new());
     session.simulate_all();
     session.send(Seek::TowardsEnd);
@@ -108,61 +47,15 @@ fn at_end(keys: &str) -> Session {
 }
 
 #[test]
-fn each_example_shows_what_it_is_about_on_a_desk_and_on_a_phone() {
-    let fences = fences();
-    assert_eq!(fences.iter().map(|(name, _)| name).collect::<Vec<_>>(), FIGURES.map(|(name, ..)| name));
-    for ((name, fence), (_, wanted, unwanted)) in fences.iter().zip(FIGURES) {
-        assert!(fence.lines().count() <= 25, "{name}");
-        // A comparison stacks its sides on a phone.
-        let tall = |room: Size| {
-            if fence.contains("versus") && room.width < 480.0 { Size { height: 640.0, ..room } } else { room }
-        };
-        for svg in ROOMS.map(|room| rendered(fence, tall(room))) {
-            let texts = svg_texts(&svg);
-            // A phone breaks some labels into two lines.
-            let is_shown =
-                |text: &&str| texts.contains(text) || texts.windows(2).any(|two| two.join(" ") == *text);
-            assert!(wanted.iter().all(is_shown), "{name}: {wanted:?} in {texts:?}");
-            assert!(!unwanted.iter().any(|text| texts.contains(text)), "{name}: {texts:?}");
-        }
+fn the_readme_and_the_scenario_format_have_the_pictures_of_their_fences() {
+    for (page, picture, room) in [
+        ("../README.md", "figures/readme.svg", Size { width: 440.0, height: 340.0 }),
+        ("reference/scenario-format.md", "figures/scenario.svg", ROOMS[0]),
+    ] {
+        let page = fs::read_to_string(format!("{DOCS}/{page}")).unwrap().replace('\r', "");
+        let (fence, _) = page.split_once("```ringside\n").unwrap().1.split_once("```").unwrap();
+        assert_is_stored(picture, &rendered(fence, room));
     }
-}
-
-#[test]
-fn the_examples_of_incidents_leave_nothing_out_and_do_not_differ_from_cassandra() {
-    for (name, fence) in fences().into_iter().skip_while(|(name, _)| name != "post-mortem") {
-        let (mut request, file) = Request::of_file(fence.as_bytes()).expect("its options are valid");
-        request.size = Some(ROOMS[0]);
-        let mut run = Recording::open(ScenarioFile::from_bytes(file).expect("it is valid"), Vec::new());
-        assert_eq!(request.warnings(&mut run), Ok(Vec::new()), "{name}");
-    }
-}
-
-#[test]
-fn switching_the_hints_of_the_outage_off_leaves_its_copies_stale() {
-    let (_, fence) = fences().into_iter().find(|(name, _)| name == "hints").expect("it is an example");
-    let file = fence.split_once('\n').expect("it has options").1;
-    let without = file.replace("cluster = { ", "cluster = { hinted_handoff = false, ");
-    let [with, without] = [file, &without].map(|file| rendered(file, ROOMS[0]));
-    assert!(
-        with.contains("and end at 0;") && !without.contains("and end at 0;"),
-        "{:?}",
-        svg_texts(&without)
-    );
-}
-
-#[test]
-fn the_pictures_of_the_page_are_those_of_its_fences() {
-    for (name, fence) in fences() {
-        assert_is_stored(&format!("figures/example-{name}.svg"), &rendered(&fence, ROOMS[0]));
-    }
-}
-
-#[test]
-fn the_picture_of_the_readme_is_that_of_its_fence() {
-    let readme = include_str!("../../../README.md").replace('\r', "");
-    let (fence, _) = readme.split_once("```ringside\n").unwrap().1.split_once("```").unwrap();
-    assert_is_stored("figures/readme.svg", &rendered(fence, Size { width: 440.0, height: 340.0 }));
 }
 
 #[test]
@@ -209,22 +102,6 @@ fn each_player_of_the_article_has_its_own_picture_and_that_of_a_lesson_has_one_c
         assert_is_stored(value("figure"), &svg);
         let size = &inside[inside.find(" width=").expect(tag)..inside.find(" loading=").expect(tag)];
         assert!(svg.split_once('>').unwrap().0.contains(size), "{tag} has another size than{size}");
-    }
-}
-
-#[test]
-fn no_texts_overlap_in_any_view_of_an_example() {
-    for (name, fence) in fences() {
-        let session = at_end(&fence);
-        for view in [StageView::RING, StageView::REBALANCING, StageView::MERKLE, StageView::VERSIONS] {
-            for room in ROOMS {
-                assert_eq!(
-                    look(&session, |scene| collisions(scene, view, room)),
-                    [""; 0],
-                    "{name}, {view:?}, {room:?}"
-                );
-            }
-        }
     }
 }
 

@@ -22,5 +22,6 @@ mod points;
 mod ring;
 mod steps;
 mod store;
+mod tour;
 mod traffic;
 mod tuned;

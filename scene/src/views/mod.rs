@@ -41,6 +41,7 @@ use common::grips::Grips;
 use highlight::Highlight;
 use ringside_core::NodeId;
 use ringside_sim::Setup;
+use ringside_sim::vocabulary::aliases;
 use traffic::Placement;
 
 /// The smallest legible scale: it shrinks the smallest font from 10 to 9 pixels.
@@ -208,20 +209,21 @@ impl StageView {
         Self::OVERLAP,
     ];
 
-    /// The view with this name or this title, in any case. That may also be [`StageView::WHAT_IF`].
+    /// The view with this name, alias or title, in any case. That may also be [`StageView::WHAT_IF`].
     #[must_use]
     pub fn named(name: &str) -> Option<Self> {
-        Self::ALL
-            .iter()
-            .copied()
-            .chain([Self::WHAT_IF])
-            .find(|view| [view.name(), view.title()].iter().any(|known| known.eq_ignore_ascii_case(name)))
+        let has_name = |view: &Self| {
+            let names = [view.name(), view.title()];
+            names.iter().chain(aliases(view.name())).any(|known| known.eq_ignore_ascii_case(name))
+        };
+        Self::ALL.iter().copied().chain([Self::WHAT_IF]).find(has_name)
     }
 
-    /// The names of all views, for an error message.
+    /// The names that [`StageView::named`] takes, for the help and for error messages.
     #[must_use]
     pub fn names() -> String {
-        Self::ALL.iter().map(|view| view.name()).collect::<Vec<_>>().join(", ")
+        let all = Self::ALL.iter().chain([&Self::WHAT_IF]);
+        all.map(|view| view.name()).collect::<Vec<_>>().join(", ")
     }
 
     /// The view that shows a cluster's requests: its datacenters if it has any, else the ring.

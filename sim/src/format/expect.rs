@@ -17,7 +17,7 @@ pub(crate) const MAX_EXPECTATIONS: usize = 10_000;
 /// The possible subjects of an expectation, each with the keys that go with it.
 const SUBJECTS: [(&str, &[&str]); 4] = [
     ("op", &["outcome", "values", "replies", "hinted"]),
-    ("claim", &["verdict"]),
+    ("property", &["verdict"]),
     ("key", &["node", "values"]),
     ("hints", &[]),
 ];
@@ -38,7 +38,7 @@ pub(super) fn untimed(item: &Item<'_>, known: &Scope<'_>) -> Read<Expected> {
     expected(&table, &keys, known)
 }
 
-/// Reads the expectations of one need of a challenge. Its `op` may list several requests, and a `claim` without a `verdict` is
+/// Reads the expectations of one need of a challenge. Its `op` may list several requests, and a `property` without a `verdict` is
 /// expected to hold.
 pub(super) fn of_need(table: &Table<'_>, known: &Scope<'_>) -> Read<Vec<Expectation>> {
     const WANTED: &str = "an operation's id, or a list of 1 to 12";
@@ -52,7 +52,7 @@ pub(super) fn of_need(table: &Table<'_>, known: &Scope<'_>) -> Read<Vec<Expectat
             }
             ops.iter().map(|op| operation(table, op, known)).collect::<Read<_>>()?
         }
-        "claim" if table.get("verdict").is_none() => {
+        "property" if table.get("verdict").is_none() => {
             vec![Expected::Claim { claim: property(&subject)?, verdict: Verdict::Holds }]
         }
         _ => vec![expected(table, &keys, known)?],
@@ -65,7 +65,7 @@ fn expected(table: &Table<'_>, keys: &[&'static str], known: &Scope<'_>) -> Read
     let subject = subject(table, keys)?;
     match subject.name() {
         "op" => operation(table, &subject, known),
-        "claim" => claim(table, &subject),
+        "property" => claim(table, &subject),
         "key" => stored(table, &subject, known),
         _ => Ok(Expected::Hints(subject.number(0..=u64::from(u32::MAX))?)),
     }
@@ -78,11 +78,11 @@ fn subject<'t>(table: &Table<'t>, keys: &[&'static str]) -> Read<Item<'t>> {
         [subject] => subject,
         [] => {
             return Err(table.error(
-                "this expectation has no subject: give it \"op\", or \"claim\", or \"key\" and \"node\", or \"hints\"",
+                "this expectation has no subject: give it \"op\", or \"property\", or \"key\" and \"node\", or \"hints\"",
             ));
         }
         [first, second, ..] => {
-            let (first, name) = (first.name(), second.name());
+            let (first, name) = (first.spelt(), second.spelt());
             return Err(second.error(format_args!(
                 "an expectation has one subject, and this one has both \"{first}\" and \"{name}\": give each a \
                  table of its own"
@@ -100,7 +100,8 @@ fn subject<'t>(table: &Table<'t>, keys: &[&'static str]) -> Read<Item<'t>> {
         } else {
             format!("allowed keys are: {}", listed(fitting.into_iter()))
         };
-        return Err(stray.error(format_args!("\"{}\" does not go with \"{name}\"; {allowed}", stray.name())));
+        let (key, subject) = (stray.spelt(), subject.spelt());
+        return Err(stray.error(format_args!("\"{key}\" does not go with \"{subject}\"; {allowed}")));
     }
     Ok(subject)
 }
@@ -148,7 +149,7 @@ fn hinted(item: &Item<'_>, known: &Scope<'_>) -> Read<Vec<Hinted>> {
 }
 
 fn claim(table: &Table<'_>, subject: &Item<'_>) -> Read<Expected> {
-    let (claim, verdicts) = (property(subject)?, Verdict::ALL.map(|verdict| (verdict.name(), verdict)));
+    let (claim, verdicts) = (property(subject)?, Verdict::ALL.map(|verdict| (verdict.word(), verdict)));
     Ok(Expected::Claim { claim, verdict: table.need("verdict", "\"holds\"")?.choice(&verdicts)? })
 }
 

@@ -45,69 +45,77 @@ const VALUES: Shape = Shape::List(&CONTENT);
 #[must_use]
 pub fn file() -> Vec<Key> {
     vec![
-        Key::new("ringside", Shape::Number(1, 2), "2", "The version of the format.").see("formats"),
+        Key::new("ringside", Shape::Number(1, 2), "2", "The version of the format. It is required.")
+            .see("#formats"),
         Key::new("title", Shape::Text, "\"A stale read\"", "The title."),
-        Key::new("about", Shape::Text, "\"Bob reads too soon.\"", "What it shows, in Markdown."),
+        Key::new("about", Shape::Text, "\"Bob reads too soon.\"", "A description of the scenario."),
         Key::new("lang", Shape::Text, "\"de\"", "The language of your texts, for screen readers and fonts.")
-            .see("words"),
+            .see("#words"),
         Key::new(
             "seed",
             Shape::Number(0, i64::MAX.unsigned_abs()),
             "7",
-            "The source of all randomness of the run.",
+            "The source of all randomness. The same file and seed always give the same run.",
         )
         .or("0"),
-        Key::new("until", TIME, "\"2s\"", "When the run ends.").or("once it is quiet"),
+        Key::new("until", TIME, "\"2s\"", "When the run ends.")
+            .or("once the cluster is quiet")
+            .see("model.md#the-end-of-a-run"),
         Key::new(
             "data",
             Shape::Map(&CONTENT),
             "{ cart = \"milk\" }",
-            "Keys that are on all their replicas before the first step.",
+            "Keys and values that are stored before the first step.",
         )
-        .see("preloaded-data"),
+        .see("#preloaded-data"),
         Key::new(
             "filler",
             Shape::Number(0, Scenario::MAX_FILLER as u64),
             "1000",
-            "This many further keys, stored before the first step.",
+            "How many further keys are stored before the first step.",
         )
         .or("0")
-        .see("preloaded-data"),
-        Key::new("cluster", Shape::Table(cluster), "{ nodes = 5 }", "Size, quorums and mechanisms."),
-        Key::new("ring", Shape::Table(ring), "{ size = 100 }", "Chosen positions of tokens and keys.")
-            .see("placing-tokens-and-keys"),
-        Key::new("network", Shape::Table(network), "{ loss = \"1%\" }", "Delays, loss and duplicates."),
+        .see("#preloaded-data"),
+        Key::new("cluster", Shape::Table(cluster), "{ nodes = 5 }", "The nodes and their settings.")
+            .see("#cluster"),
+        Key::new("ring", Shape::Table(ring), "{ size = 100 }", "Your own positions for tokens and keys.")
+            .see("#placing-tokens-and-keys"),
+        Key::new("network", Shape::Table(network), "{ loss = \"1%\" }", "Delays, loss and duplicates.")
+            .see("#network"),
         Key::new(
             "step",
             Shape::List(&Shape::Table(step)),
             "[]",
-            "Requests, faults and changes, in order or each at its time.",
-        ),
-        Key::new("expect", Shape::List(&Shape::Table(expectation)), "[]", "What must be true of the run."),
+            "The requests, faults and changes that happen.",
+        )
+        .see("#steps"),
+        Key::new("expect", Shape::List(&Shape::Table(expectation)), "[]", "What must be true of the run.")
+            .see("#expectations"),
         Key::new(
             "lesson",
             Shape::Table(lesson),
             "",
-            "Where playing pauses, what is asked there, and what the visitor does.",
-        ),
+            "Stops at which playback pauses, with questions and tasks.",
+        )
+        .see("#lessons"),
         Key::new(
             "challenge",
             Shape::Table(challenge),
             "",
-            "Requirements, and the settings with which a reader meets them.",
+            "Requirements that the reader meets by changing settings.",
         )
-        .see("challenges"),
+        .see("#challenges"),
         Key::new("callout", Shape::List(&Shape::Table(callout)), "[]", "Your own notes in the picture.")
-            .see("callouts"),
+            .see("#callouts"),
         Key::new(
             "words",
             Shape::Map(&Shape::Text),
             "{ stale = \"veraltet\" }",
-            "Other texts for built-in labels.",
+            "Your own texts for built-in labels.",
         )
-        .see("words"),
+        .see("#words"),
         Key::new("colours", Shape::Table(colours), "{ ground = \"none\" }", "The colours of the picture.")
-            .see("colours"),
+            .see("#colours"),
     ]
 }
 
@@ -129,28 +137,38 @@ pub fn fixed() -> Vec<Key> {
     const RING: Shape = Shape::Any(&[Shape::Words(|| vec!["tokens", "even"]), Shape::Table(partitions)]);
     let mut keys = vec![
         Key::new("nodes", NODES, "5", "How many nodes, or their names."),
-        Key::new("preset", PRESET, "\"cassandra\"", "The store whose settings replace the defaults.")
-            .see("presets"),
+        Key::new(
+            "preset",
+            PRESET,
+            "\"cassandra\"",
+            "A store whose settings replace the defaults. Your own keys override them.",
+        )
+        .see("comparison.md#presets"),
         Key::new(
             "vnodes",
             Shape::Any(&[TOKENS, Shape::Map(&TOKENS)]),
             "8",
             "Tokens per node: one number, or one for each listed node.",
-        ),
-        Key::new("salt", Shape::Number(0, u32::MAX as u64), "3", "Varies the positions of hashed tokens.")
-            .see("ring"),
-        Key::new("merkle", Shape::Table(merkle), "{ width = 2, depth = 2 }", "The shape of Merkle trees.")
-            .see("the-shape-of-merkle-trees"),
-        Key::new("partitioning", RING, "\"even\"", "How the ring is divided.").see("ring"),
-        Key::new("zones", RACKS, "{ A = \"r1\" }", "The rack of each node, or the nodes of each rack.")
-            .see("racks"),
+        )
+        .see("#ring"),
         Key::new(
-            "centres",
+            "salt",
+            Shape::Number(0, u32::MAX as u64),
+            "3",
+            "Varies the positions of hashed tokens. `seed` does not move them.",
+        ),
+        Key::new("merkle", Shape::Table(merkle), "{ width = 2, depth = 2 }", "The shape of Merkle trees.")
+            .see("#the-shape-of-merkle-trees"),
+        Key::new("partitioning", RING, "\"even\"", "How the ring is divided.").see("#ring"),
+        Key::new("racks", RACKS, "{ A = \"r1\" }", "The rack of each node, or the nodes of each rack.")
+            .see("#racks"),
+        Key::new(
+            "datacenters",
             Shape::Map(&NAMES),
             "{ east = [\"A\", \"B\", \"C\"], west = [\"D\", \"E\"] }",
             "The nodes of each datacenter.",
         )
-        .see("datacenters"),
+        .see("#datacenters"),
     ];
     keys.extend(FIXED_SETTINGS.iter().map(|setting| setting.key));
     keys
@@ -158,10 +176,17 @@ pub fn fixed() -> Vec<Key> {
 
 /// The keys of `merkle`.
 #[must_use]
-pub(crate) fn merkle() -> Vec<Key> {
+pub fn merkle() -> Vec<Key> {
     vec![
-        Key::new("width", Shape::Number(2, Tree::WIDTH as u64), "2", "The children of a node.").or("16"),
-        Key::new("depth", Shape::Number(1, Tree::DEPTH as u64), "2", "The levels below the root.").or("4"),
+        Key::new(
+            "width",
+            Shape::Number(2, Tree::WIDTH as u64),
+            "2",
+            "The children of each inner node of the tree, 2 to 16.",
+        )
+        .or("16"),
+        Key::new("depth", Shape::Number(1, Tree::DEPTH as u64), "2", "The levels below the root, 1 to 4.")
+            .or("4"),
     ]
 }
 
@@ -181,11 +206,16 @@ pub fn ring() -> Vec<Key> {
             "tokens",
             TOKENS,
             "{ A = 10, B = [30, 70] }",
-            "The positions of nodes, with up to three decimals.",
+            "The positions of each node's tokens, with up to three decimals.",
         )
         .or("hashed"),
-        Key::new("keys", Shape::Map(&POSITION), "{ cart = 38 }", "The positions of keys, likewise.")
-            .or("hashed"),
+        Key::new(
+            "keys",
+            Shape::Map(&POSITION),
+            "{ cart = 38 }",
+            "The positions of keys, with up to three decimals.",
+        )
+        .or("hashed"),
     ]
 }
 
@@ -195,28 +225,40 @@ pub fn callout() -> Vec<Key> {
     const MOMENT: Shape = Shape::Form("a time, such as \"20ms\", or an operation's name for its end");
     const SIDE: Shape = Shape::Words(|| Side::WORDS.map(|(word, _)| word).to_vec());
     vec![
-        Key::new("node", NODE, "\"A\"", "The node that it points at."),
-        Key::new("token", POSITION, "29", "Or a token of `[ring]`, by its position."),
-        Key::new("key", CONTENT, "\"cart\"", "Or a key."),
-        Key::new("op", OP, "\"w1\"", "Or a request."),
-        Key::new("client", Shape::Text, "\"Bob\"", "Or a client."),
-        Key::new("datacenter", Shape::Text, "\"west\"", "Or a datacenter."),
-        Key::new("text", Shape::Text, "\"in **both** quorums\"", "Inline Markdown, at most 200 bytes."),
-        Key::new("from", MOMENT, "\"20ms\"", "When it appears.").or("the beginning"),
-        Key::new("until", MOMENT, "\"2s\"", "When it disappears.").or("never"),
-        Key::new("side", SIDE, "\"right\"", "The side of a comparison that has it.").or("\"left\""),
+        Key::new("node", NODE, "\"A\"", "A node to point at."),
+        Key::new("token", POSITION, "29", "A token of `[ring]` to point at, by its position."),
+        Key::new("key", CONTENT, "\"cart\"", "A key to point at."),
+        Key::new("op", OP, "\"w1\"", "A request to point at, by its `id`."),
+        Key::new("client", Shape::Text, "\"Bob\"", "A client to point at."),
+        Key::new("datacenter", Shape::Text, "\"west\"", "A datacenter to point at."),
+        Key::new("text", Shape::Text, "\"in **both** quorums\"", "The text, in which `\\n` breaks the line."),
+        Key::new(
+            "from",
+            MOMENT,
+            "\"20ms\"",
+            "When it appears: a time, or the `id` of a request for the end of that request.",
+        )
+        .or("the beginning"),
+        Key::new("until", MOMENT, "\"2s\"", "When it disappears, in the same form.").or("never"),
+        Key::new("side", SIDE, "\"right\"", "In a comparison, which side has it: `left`, `right` or `both`.")
+            .or("\"left\""),
     ]
 }
 
 /// The keys of `[colours]`.
 #[must_use]
-pub(crate) fn colours() -> Vec<Key> {
+pub fn colours() -> Vec<Key> {
     const COLOUR: Shape = Shape::Form("a hexadecimal colour, such as \"#d62828\"");
     const GROUND: Shape = Shape::Form("a hexadecimal colour, or \"none\" for a transparent figure");
     vec![
-        Key::new("nodes", Shape::Map(&COLOUR), "{ A = \"#d62828\" }", "The fill of each listed node."),
-        Key::new("ground", GROUND, "\"#ffffff\"", "The background."),
-        Key::new("ink", COLOUR, "\"#222222\"", "Text and lines."),
+        Key::new(
+            "nodes",
+            Shape::Map(&COLOUR),
+            "{ A = \"#d62828\" }",
+            "The fill of each listed node, as a hexadecimal colour.",
+        ),
+        Key::new("ground", GROUND, "\"#ffffff\"", "The background, or `\"none\"` for a transparent one."),
+        Key::new("ink", COLOUR, "\"#222222\"", "The colour of text and lines."),
     ]
 }
 
@@ -240,9 +282,9 @@ pub fn network() -> Vec<Key> {
         "between",
         Shape::Table(between),
         "{ delay = \"40ms\" }",
-        "What is different for messages from one datacenter to another.",
+        "The delay of messages from one datacenter to another.",
     );
-    live_network().into_iter().map(with_legs).chain([between.see("datacenters")]).collect()
+    live_network().into_iter().map(with_legs).chain([between]).collect()
 }
 
 fn between() -> Vec<Key> {
@@ -259,7 +301,7 @@ pub(crate) fn live_network() -> Vec<Key> {
             "duplicate",
             RATIO,
             "\"1%\"",
-            "The share of messages that arrive twice. A copy takes its own time and may be lost on its own.",
+            "The share of messages that are sent twice. Each copy has its own delay, and may be lost.",
         )
         .or("\"0\""),
     ]
@@ -273,20 +315,17 @@ pub(crate) fn legs() -> Vec<Key> {
         .to_vec()
 }
 
-/// The keys of a step: its time, its narration and its action.
+/// The keys of a step: its time, its caption and its action.
 #[must_use]
 pub(crate) fn step() -> Vec<Key> {
-    [
-        time(),
-        vec![Key::new(
-            "say",
-            Shape::Text,
-            "\"Alice puts milk.\"",
-            "The narration, once the step has happened.",
-        )],
-        actions(),
-    ]
-    .concat()
+    [of_every_step(), actions()].concat()
+}
+
+/// The keys of a step besides its action.
+#[must_use]
+pub fn of_every_step() -> Vec<Key> {
+    let say = Key::new("say", Shape::Text, "\"Alice puts milk.\"", "The caption, from this step on.");
+    [time(), vec![say]].concat()
 }
 
 /// The time of a step or a stop.
@@ -294,15 +333,20 @@ pub(crate) fn step() -> Vec<Key> {
 pub(crate) fn time() -> Vec<Key> {
     vec![
         Key::new("at", TIME, "\"10ms\"", "The time, from the beginning of the run."),
-        Key::new("after", OP, "\"w1\"", "The operation that must have ended, whatever its outcome."),
-        Key::new("plus", TIME, "\"5ms\"", "How long after that, or after the step before it has played out.")
-            .or("at once; 1 ms for a step without a time"),
+        Key::new("after", OP, "\"w1\"", "The `id` of a request that must have ended, whatever its outcome."),
+        Key::new(
+            "plus",
+            TIME,
+            "\"5ms\"",
+            "A delay after that request. In a step without `after`, a delay after the step before it.",
+        )
+        .or("0 with `after`, otherwise 1 ms"),
     ]
 }
 
 /// The keys of an expectation.
 #[must_use]
-pub(crate) fn expectation() -> Vec<Key> {
+pub fn expectation() -> Vec<Key> {
     [vec![Key::new("at", TIME, "\"10ms\"", "When it must be true.").or("at the end")], expected()].concat()
 }
 
@@ -311,34 +355,39 @@ pub(crate) fn expectation() -> Vec<Key> {
 pub(crate) fn expected() -> Vec<Key> {
     const OUTCOME: Shape = Shape::Words(|| OpOutcome::ALL.map(OpOutcome::name).to_vec());
     const CLAIM: Shape = Shape::Words(|| Claim::ALL.map(Claim::name).to_vec());
-    const VERDICT: Shape = Shape::Words(|| Verdict::ALL.map(Verdict::name).to_vec());
+    const VERDICT: Shape = Shape::Words(|| Verdict::ALL.map(Verdict::word).to_vec());
     const HINTED: Shape = Shape::List(&Shape::Table(hinted));
     vec![
-        Key::new("op", OP, "\"r1\"", "The operation it is about."),
-        Key::new("outcome", OUTCOME, "\"ok\"", "How the operation ended."),
+        Key::new("op", OP, "\"r1\"", "The `id` of a request to check."),
+        Key::new(
+            "outcome",
+            OUTCOME,
+            "\"ok\"",
+            "With `op`: how the request ended, which is `ok`, `failed` or `unknown`.",
+        ),
         Key::new(
             "values",
             VALUES,
             "[\"milk\"]",
-            "What the get returned, or what the node stores; empty for nothing.",
+            "With `op`: what the get returned. With `key`: what the node stores. `[]` means nothing.",
         ),
-        Key::new("replies", NODES, "[\"A\", \"B\"]", "The nodes whose answers counted."),
+        Key::new("replies", NODES, "[\"A\", \"B\"]", "With `op`: the nodes whose answers counted."),
         Key::new(
             "hinted",
             HINTED,
             "[{ holder = \"D\", owner = \"B\" }]",
-            "Which nodes keep the write for which others.",
+            "With `op`: the hints that the write left.",
         ),
-        Key::new("claim", CLAIM, "\"linearizable\"", "The property to check."),
-        Key::new("verdict", VERDICT, "\"holds\"", "The expected verdict on the property."),
-        Key::new("key", CONTENT, "\"cart\"", "The key it is about."),
-        Key::new("node", NODE, "\"A\"", "The node that stores the key."),
+        Key::new("property", CLAIM, "\"linearizable\"", "A property to check.").see("properties.md"),
         Key::new(
-            "hints",
-            Shape::Number(0, u32::MAX as u64),
-            "0",
-            "How many hints are held on all disks together.",
+            "verdict",
+            VERDICT,
+            "\"holds\"",
+            "With `property`: `holds`, `violated` or `not-applicable`.",
         ),
+        Key::new("key", CONTENT, "\"cart\"", "A key to check."),
+        Key::new("node", NODE, "\"A\"", "With `key`: the node whose copy is checked."),
+        Key::new("hints", Shape::Number(0, u32::MAX as u64), "0", "How many hints all nodes hold together."),
     ]
 }
 
@@ -353,15 +402,16 @@ pub(crate) fn hinted() -> Vec<Key> {
 
 /// The keys of `[lesson]`.
 #[must_use]
-pub(crate) fn lesson() -> Vec<Key> {
+pub fn lesson() -> Vec<Key> {
     const KNOBS: Shape = Shape::List(&Shape::Words(|| Knob::all().map(Knob::name).collect()));
     vec![
         Key::new(
             "number",
             Shape::Number(1, Lesson::MAX_NUMBER as u64),
             "4",
-            "Its place in a course; by default 1. Ringside does not show it.",
-        ),
+            "Its place in a course, 1 to 64. Ringside does not show it.",
+        )
+        .or("1"),
         Key::new(
             "takeaways",
             Shape::List(&Shape::Text),
@@ -369,7 +419,7 @@ pub(crate) fn lesson() -> Vec<Key> {
             "1 to 5 sentences to remember, shown at the last stop.",
         ),
         Key::new("tune", KNOBS, "[\"r\"]", "What the reader may change at the last stop."),
-        Key::new("stop", Shape::List(&Shape::Table(stop)), "[]", "Where playing pauses."),
+        Key::new("stop", Shape::List(&Shape::Table(stop)), "[]", "The stops."),
     ]
 }
 
@@ -383,9 +433,14 @@ pub fn challenge() -> Vec<Key> {
             "solution",
             Shape::Text,
             "\"r=2 w=2\"",
-            "Changes that meet every need, as for `versus`; or `\"none\"`.",
+            "Settings that meet every need, or `\"none\"` if there are no such settings.",
         ),
-        Key::new("because", Shape::Text, "\"The quorums overlap.\"", "Why that works, and what it costs."),
+        Key::new(
+            "because",
+            Shape::Text,
+            "\"The quorums overlap.\"",
+            "Why the solution works, and what it costs.",
+        ),
         Key::new("need", Shape::List(&Shape::Table(need)), "[]", "The requirements, 1 to 12."),
     ]
 }
@@ -405,7 +460,7 @@ pub(crate) const VIEWS: [&str; 11] = [
     "ring",
     "cluster",
     "quorum",
-    "spacetime",
+    "sequence",
     "versions",
     "merkle",
     "gossip",
@@ -420,40 +475,42 @@ pub(crate) const VIEWS: [&str; 11] = [
 pub fn stop() -> Vec<Key> {
     let text = |name, example, about| Key::new(name, Shape::Text, example, about);
     let stop = vec![
-        text("name", "\"Bob asks\"", "The marker on the timeline; by default such as \"Question 1\"."),
-        text("say", "\"Bob asks too soon.\"", "One or two sentences; optional."),
-        Key::new(
-            "view",
-            Shape::Words(|| VIEWS.to_vec()),
-            "\"quorum\"",
-            "The view; by default that of the story.",
-        ),
+        text("name", "\"Bob asks\"", "The name of its marker on the timeline.").or("such as “Question 1”"),
+        text("say", "\"Bob asks too soon.\"", "The caption."),
+        Key::new("view", Shape::Words(|| VIEWS.to_vec()), "\"quorum\"", "The view to show.")
+            .or("follows the story")
+            .see("views.md"),
         text("versus", "\"r=2 w=2\"", "Shows the steps so far beside the same steps under these settings."),
-        text("question", "\"What will Bob get?\"", "Something to predict."),
+        text("question", "\"What will Bob get?\"", "A question for the reader."),
         Key::new("choices", VALUES, "[\"milk\", \"oat milk\"]", "The possible answers, 2 to 5."),
         Key::new(
             "answer",
             Shape::Number(1, Lesson::MAX_CHOICES as u64),
             "1",
-            "Which of them is right, from 1.",
+            "The number of the right answer, from 1.",
         ),
-        text("because", "\"His replica has it.\"", "Why that one is right."),
-        text("act", "\"Let the reply through.\"", "What the visitor is asked to do."),
+        text("because", "\"His replica has it.\"", "Why that answer is right."),
+        text("act", "\"Let the reply through.\"", "A task for the reader.").see("#tasks"),
         Key::new(
             "do",
             Shape::List(&Shape::Table(deed)),
             "[{ get = { key = \"cart\" } }]",
-            "The actions that do it.",
+            "The actions that solve the task, as in steps. Each may have a `plus`.",
         ),
-        Key::new("select", NODES, "[\"cart#1\"]", "In the place of `do`: nodes to select."),
+        Key::new("select", NODES, "[\"cart#1\"]", "Instead of `do`: the nodes that the reader must select."),
         Key::new(
             "vnodes",
             Shape::Number(1, Setup::MAX_VNODES as u64),
             "64",
-            "In the place of `do`: another number of virtual nodes, which starts the run again.",
+            "Instead of `do`: the number of tokens per node that the reader must choose.",
         ),
-        Key::new("done", Shape::Table(expected), "{ hints = 0 }", "What must be true once it is done."),
-        text("then", "\"The hint is gone.\"", "What was seen, shown once it is done."),
+        Key::new(
+            "done",
+            Shape::Table(expected),
+            "{ hints = 0 }",
+            "An expectation that must hold once the task is done.",
+        ),
+        text("then", "\"The hint is gone.\"", "The caption once the task is done."),
     ];
     [time(), stop].concat()
 }

@@ -20,16 +20,16 @@ pub(super) fn read(
     let get = |key| table?.get(key);
     if let Some(item) = get("nodes") {
         setup.names = node_names(&item)?;
-    } else if let Some(item) = get("centres") {
+    } else if let Some(item) = get("datacenters") {
         name_by_datacenters(&item, setup, later)?;
     } else {
         name_by_tokens(placed, setup, later)?;
     }
     joiners(later, setup)?;
-    if let Some(item) = get("zones") {
+    if let Some(item) = get("racks") {
         setup.zones = racks(&item, setup)?;
     }
-    if let Some(item) = get("centres") {
+    if let Some(item) = get("datacenters") {
         setup.centres = datacenters(&item, setup)?;
     }
     Ok(())

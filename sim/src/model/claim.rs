@@ -104,13 +104,22 @@ impl Verdict {
     /// Every verdict.
     pub(crate) const ALL: [Self; 3] = [Self::Holds, Self::Broken, Self::NotApplicable];
 
-    /// The word that JSON and the page use.
+    /// The name that JSON uses.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
             Self::Holds => "holds",
             Self::Broken => "broken",
             Self::NotApplicable => "not-applicable",
+        }
+    }
+
+    /// The word that scenario files and the page use.
+    #[must_use]
+    pub const fn word(self) -> &'static str {
+        match self {
+            Self::Broken => "violated",
+            Self::Holds | Self::NotApplicable => self.name(),
         }
     }
 }

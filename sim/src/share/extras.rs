@@ -173,7 +173,9 @@ impl Extras {
         all.extend((*filler > 0).then_some(Extra::Filler(*filler)));
         all.extend(ring.salt().map(Extra::Salt));
         all.extend(lesson.iter().flat_map(|lesson| &lesson.takeaways).cloned().map(Extra::Takeaway));
-        all.extend(stops().filter_map(|(index, stop)| Some(Extra::View(index, stop.view?.to_owned()))));
+        all.extend(
+            stops().filter_map(|(index, stop)| Some(Extra::View(index, in_link(stop.view?).to_owned()))),
+        );
         all.extend(stops().filter_map(|(index, stop)| Some(Extra::Versus(index, stop.versus.clone()?))));
         all.extend((ring.unit() > 1).then_some(Extra::Thousandths));
         all.extend(look.additions().into_iter().map(Extra::Look));
@@ -255,7 +257,8 @@ impl Extra {
             Self::Takeaway(text) => lesson.as_mut().ok_or(NO_LESSON)?.takeaways.push(text),
             Self::LessonTune(list) => lesson.as_mut().ok_or(NO_LESSON)?.tune = Tune::parse(&list)?,
             Self::View(index, name) => {
-                let name = VIEWS.into_iter().find(|known| *known == name).ok_or("no view has this name")?;
+                let name =
+                    VIEWS.into_iter().find(|known| in_link(known) == name).ok_or("no view has this name")?;
                 stop(lesson.as_mut(), index)?.view = Some(name);
             }
             Self::Versus(index, settings) => stop(lesson.as_mut(), index)?.versus = Some(settings),
@@ -317,6 +320,11 @@ fn change(
 ) -> Result<(), String> {
     *ring = change(take(ring)).map_err(|error| error.to_string())?;
     Ok(())
+}
+
+/// The name that links `v1` have for a view.
+fn in_link(view: &str) -> &str {
+    if view == "sequence" { "spacetime" } else { view }
 }
 
 fn stop(lesson: Option<&mut Lesson>, index: u32) -> Result<&mut Stop, &'static str> {

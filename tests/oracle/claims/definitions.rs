@@ -1,4 +1,4 @@
-//! Six properties as `docs/reference/claims.md` defines them. Each function says whether its property is violated.
+//! Six properties as `docs/reference/properties.md` defines them. Each function says whether its property is violated.
 
 use ringside_core::Note;
 use ringside_sim::{Claim, Cursor, NodeState, Op, Snapshot, What};

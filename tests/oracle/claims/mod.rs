@@ -1,4 +1,4 @@
-//! The checkers against a second reading of `docs/reference/claims.md`, and their explanations against conditions under which a cause
+//! The checkers against a second reading of `docs/reference/properties.md`, and their explanations against conditions under which a cause
 //! mattered. Both run on generated stories of a teacher's size, and on the stories in `stories::WRITTEN`.
 //!
 //! The second reading covers six properties, and uses none of the checkers' code. A generated story has up to eight steps.

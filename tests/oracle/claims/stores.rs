@@ -1,4 +1,4 @@
-//! The two properties of `docs/reference/claims.md` that are about what replicas store. Each function says whether its property is
+//! The two properties of `docs/reference/properties.md` that are about what replicas store. Each function says whether its property is
 //! violated.
 
 use ringside_core::node::anti_entropy::Comparison;

@@ -17,7 +17,7 @@ Usage: ringside-player COMMAND
   render FILE    draws a moment of a scenario as an SVG; its #:player lines give the defaults
     --at TIME      the moment, such as 120ms or end; by default one that suits the view
     --from TIME    where a sequence diagram begins
-    --view VIEW    such as ring, merkle or spacetime
+    --view VIEW    such as ring, merkle or sequence
     --versus TEXT  beside the run, the same steps under other settings, such as "r=2 w=2"
     --case LABEL   the case to draw, if the file has cases
     --bare         no generated headlines, counters, legends or captions

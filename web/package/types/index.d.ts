@@ -4,7 +4,7 @@ import type {
 
 export * from "./scenario.js";
 
-export type View = "ring" | "cluster" | "quorum" | "overlap" | "spacetime" | "merkle" | "gossip" | "rebalancing" | "members" | "versions" | "charts";
+export type View = "ring" | "cluster" | "quorum" | "overlap" | "sequence" | "spacetime" | "merkle" | "gossip" | "rebalancing" | "members" | "versions" | "charts";
 export type StepUnit = "event" | "message" | "request" | "gossip round";
 /** The URL or the bytes of the simulator. */
 export type WasmSource = string | URL | ArrayBuffer | Uint8Array;
@@ -152,7 +152,7 @@ export class Cluster {
   /** The trace as JSON lines. */
   exportTrace(): string;
   /** The current moment as an SVG file, by default the ring. */
-  exportSvg(view?: View, options?: SvgOptions): string;
+  exportSvg(view?: View | "what-if", options?: SvgOptions): string;
   /** Releases the memory without waiting for garbage collection. The cluster is unusable afterwards. */
   free(): void;
 }

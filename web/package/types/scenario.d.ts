@@ -86,9 +86,9 @@ export interface Settings extends LiveSettings {
 export interface ClusterSetup extends Partial<Settings> {
   /** The store whose settings replace the defaults. */
   preset?: "dynamo" | "riak" | "cassandra";
-  /** An alias of `centres`. */
+  /** The nodes of each datacenter. `config()` returns them as `centres`. */
   datacenters?: Settings["centres"];
-  /** An alias of `zones`: the rack of each node, or the nodes of each rack. */
+  /** The rack of each node, or the nodes of each rack. `config()` returns them as `zones`. */
   racks?: Record<string, string> | Record<string, string[]>;
   /** An alias of `n`. */
   replication_factor?: Settings["n"];
@@ -183,9 +183,12 @@ export interface Hint {
   owner: string;
 }
 
+/** Names the property that an expectation is about. `claim` is an alias. */
+type OfProperty = { property: Property } | { claim: Property };
+
 export type Expectation = { at?: Duration } & (
   | { op: string; outcome?: Outcome; values?: Content[]; replies?: NodeName[]; hinted?: Hint[] }
-  | { claim: Property; verdict: Verdict }
+  | (OfProperty & { verdict: Verdict | "violated" })
   | { key: Content; node: NodeName; values: Content[] }
   | { hints: number }
 );
@@ -194,7 +197,7 @@ export type Expectation = { at?: Duration } & (
 export type Need = { text: string } & (
   | Expectation
   | { at?: Duration; op: string[]; outcome?: Outcome; values?: Content[]; replies?: NodeName[]; hinted?: Hint[] }
-  | { at?: Duration; claim: Property }
+  | ({ at?: Duration } & OfProperty)
 );
 
 export interface Challenge {

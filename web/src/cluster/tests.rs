@@ -200,7 +200,7 @@ fn a_run_is_shown_and_told() {
         cluster
             .picture(room, Some("map"), palette)
             .unwrap_err()
-            .contains("the views are: ring, cluster, quorum, spacetime")
+            .contains("the views are: ring, cluster, quorum, sequence")
     );
     let tol = cluster.picture(room, Some("ring"), Palette { hues: Hues::Tol, ..palette }).unwrap();
     assert!(tol.contains("#44aa99") && !tol.contains("#0072b2"));
@@ -214,7 +214,7 @@ fn a_run_is_shown_and_told() {
         cluster
             .svg("round", &Map::new())
             .unwrap_err()
-            .contains("the views are: ring, cluster, quorum, spacetime")
+            .contains("the views are: ring, cluster, quorum, sequence")
     );
     cluster.run(None).unwrap();
     assert!(cluster.markers().len() > 1, "a lesson stops more than once");

@@ -206,7 +206,7 @@ mod tests {
         assert!(run.element().ends_with(element), "{}", run.element());
         assert_eq!(run.figure(), "stale-read-23ms.svg", "the hosted figure shows another moment");
         let begin = embedded("#s=stale-read");
-        let diagram = Embedded { view: Some("spacetime"), ..begin.clone() };
+        let diagram = Embedded { view: Some("sequence"), ..begin.clone() };
         assert_eq!(diagram.figure(), "stale-read-23ms.svg", "the hosted figure shows another view");
         assert_eq!(
             begin.markdown(),

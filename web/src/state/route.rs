@@ -1,4 +1,4 @@
-//! The contents of a link's fragment: `#s=<name>` or a share link, `#v1.…`, and parts such as `&at=120ms`. docs/guides/page.md lists them.
+//! The contents of a link's fragment: `#s=<name>` or a share link, `#v1.…`, and parts such as `&at=120ms`. docs/reference/urls.md lists them.
 
 use super::{Depth, alias};
 use crate::scenarios;
@@ -294,9 +294,7 @@ impl Look {
         if self.depth != Route::parse(&parts.join("&")).depth {
             parts.push(if self.depth == Depth::Story { "stage=story" } else { "stage=explore" }.to_owned());
         }
-        // A visitor sees the URL, and knows this view by its title.
-        let name = |view: StageView| if view == StageView::SEQUENCE { "sequence" } else { view.name() };
-        parts.extend(self.view.map(|view| format!("view={}", name(view.shared()))));
+        parts.extend(self.view.map(|view| format!("view={}", view.shared().name())));
         parts.extend((self.view == Some(StageView::WHAT_IF)).then(|| "on=ring".to_owned()));
         parts.extend(self.guarantees.then(|| "view=guarantees".to_owned()));
         parts.extend(self.writers.map(|writers| format!("writers={writers}")));

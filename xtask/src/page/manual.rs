@@ -15,8 +15,10 @@ use crate::tools::{Toolbox, copy};
 const TOP_LEVEL: [&str; 3] = ["ARCHITECTURE.md", "CHANGELOG.md", "CONTRIBUTING.md"];
 /// The folder of `docs/` with mdBook's settings and theme.
 const SETTINGS: &str = "book";
-/// mdBook's table of contents for readers without scripts. It is the only page without a menu bar.
+/// mdBook's table of contents for readers without scripts. It has no menu bar.
 const CONTENTS: &str = "toc.html";
+/// Marks the file that mdBook leaves at the old URL of a moved page. It has no menu bar either.
+const REDIRECT: &str = r#"<meta http-equiv="refresh""#;
 /// Marks the lines of `index.html` that link to the manual. `web/package/pack.js` removes the same lines.
 const LINK: &str = "href=\"manual/";
 
@@ -40,7 +42,12 @@ pub(super) fn write(tools: &mut Toolbox, folder: &Path) -> Result<(), Failure> {
             && ![CONTENTS, article::FILE].map(Path::new).contains(&file.as_path())
     };
     for file in folders::files(folder)?.iter().filter(has_bar) {
-        try_rewrite(&folder.join(file), |html| with_way_back(&with_accessible_bar(html)?, file))?;
+        try_rewrite(&folder.join(file), |html| {
+            if html.contains(REDIRECT) {
+                return Ok(html.to_owned());
+            }
+            with_way_back(&with_accessible_bar(html)?, file)
+        })?;
     }
     article::write(tools.root(), folder)
 }

@@ -34,7 +34,7 @@ const SOURCES: [&str; 15] = [
     "web/src",
     "web/editor/codemirror.js",
     "web/editor/package-lock.json",
-    "docs/guides/examples.md",
+    "docs/tour",
 ];
 /// The time between two looks at the sources.
 const POLL: Duration = Duration::from_secs(1);

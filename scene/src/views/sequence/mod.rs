@@ -49,7 +49,7 @@ use ringside_sim::Op;
 use score::Score;
 
 pub(super) const ROW: Row = Row {
-    name: "spacetime",
+    name: "sequence",
     title: "Sequence",
     highlight: Highlight::LastArrow,
     has_low_layout: true,

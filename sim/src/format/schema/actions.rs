@@ -25,14 +25,15 @@ pub fn requests() -> Vec<Key> {
 
 fn get() -> Vec<Key> {
     let level = Key::new("r", READS, "\"quorum\"", "How many replies this get waits for.");
-    [request(), vec![level.or("that of the settings").see("levels")]].concat()
+    [request(), vec![level.or("that of the cluster").see("model.md#levels")]].concat()
 }
 
 fn request() -> Vec<Key> {
     vec![
-        Key::new("id", Shape::Text, "\"w1\"", "The name of the operation.").or("`op1`, `op2` …"),
+        Key::new("id", Shape::Text, "\"w1\"", "A name by which other keys refer to the request.")
+            .or("`op1`, `op2` …"),
         Key::new("key", super::CONTENT, "\"cart\"", "The key."),
-        Key::new("via", NODE, "\"A\"", "The node that is asked.").or("the first live replica"),
+        Key::new("via", NODE, "\"A\"", "The node that the client asks.").or("the first live replica"),
         Key::new("client", Shape::Text, "\"alice\"", "The client that sends the request.").or("`client`"),
     ]
 }
@@ -42,11 +43,11 @@ fn delete() -> Vec<Key> {
         "context",
         OP,
         "\"none\"",
-        "What the write has seen: what that operation returned, or `\"none\"`, which makes it concurrent with everything.",
+        "For a put or a delete: the `id` of the request whose result it has seen. With `\"none\"`, it has seen nothing, and replaces nothing.",
     );
-    let level = Key::new("w", WRITES, "\"quorum\"", "How many acks this write waits for.");
-    let level = level.or("that of the settings").see("levels");
-    [request(), vec![level, context.or("all that this client received for the key")]].concat()
+    let level = Key::new("w", WRITES, "\"quorum\"", "How many acks this put or delete waits for.");
+    let level = level.or("that of the cluster").see("model.md#levels");
+    [request(), vec![level, context.or("everything that this client has received for the key")]].concat()
 }
 
 /// The keys of all requests together.
@@ -59,7 +60,7 @@ pub fn of_requests() -> Vec<Key> {
 /// The keys of a put.
 #[must_use]
 pub(crate) fn put() -> Vec<Key> {
-    [delete(), vec![Key::new("value", super::CONTENT, "\"milk\"", "The value.")]].concat()
+    [delete(), vec![Key::new("value", super::CONTENT, "\"milk\"", "The value of a put.")]].concat()
 }
 
 /// Faults of nodes.
@@ -71,39 +72,39 @@ pub fn node_faults() -> Vec<Key> {
             "crash",
             NODE,
             "\"A\"",
-            "Loses requests, timers and unsynced writes; the rest of the disk stays.",
+            "Stops the node. It loses its pending requests and unsynced writes, and keeps its disk.",
         ),
         Key::new(
             "restart",
             DISK,
             "\"A\"",
-            "Starts a node that is down, as a new actor; leaves others alone. With `{ node = \"A\", disk = \"old\" }` it has its disk as of its last start.",
+            "Starts a node that is down. With `{ node = \"A\", disk = \"old\" }`, its disk is restored to what it held at its last start.",
         ),
-        Key::new("wipe", NODE, "\"A\"", "Restarts it on an empty disk."),
+        Key::new("wipe", NODE, "\"A\"", "Restarts the node with an empty disk."),
         Key::new(
             "pause",
             NODE,
             "\"A\"",
-            "Halts it: messages, requests and timeouts wait; a crash loses them.",
+            "Freezes the node. Its messages, requests and timers wait, but its clients still time out.",
         ),
-        Key::new("resume", NODE, "\"A\"", "Resumes it; queued events run first, in order."),
+        Key::new("resume", NODE, "\"A\"", "Ends a pause. The node first handles what has waited."),
         Key::new(
             "slow",
             Shape::Table(slow),
             "{ node = \"A\", factor = 10 }",
-            "Slows down messages from and to it, to at most an hour; `factor = 1` ends it.",
+            "Multiplies the delay of its messages in both directions, up to an hour. `factor = 1` ends that.",
         ),
         Key::new(
             "skew",
             Shape::Table(skew),
             "{ node = \"A\", by = \"-50ms\" }",
-            "Makes its wall clock jump; jumps add up.",
+            "Moves its wall clock. Several such steps add up.",
         ),
         Key::new(
             "drift",
             Shape::Table(drift),
             "{ node = \"A\", rate = \"100ppm\" }",
-            "Makes its wall clock drift at this rate, from `\"-100%\"` (stopped) to `\"100%\"`; `\"0%\"` ends it.",
+            "Makes its wall clock run faster or slower, by up to 100 %. `rate = \"0%\"` ends that.",
         ),
     ]
 }
@@ -160,12 +161,7 @@ fn drift() -> Vec<Key> {
 #[must_use]
 pub fn members() -> Vec<Key> {
     vec![
-        Key::new(
-            "join",
-            NODE,
-            "\"F\"",
-            "F becomes a member; a name that is not among `nodes` is a new node.",
-        ),
+        Key::new("join", NODE, "\"F\"", "F becomes a member. It need not be listed in `nodes`."),
         Key::new("leave", NODE, "\"B\"", "B hands its keys over and leaves."),
         Key::new(
             "replace",
@@ -179,7 +175,12 @@ pub fn members() -> Vec<Key> {
             "\"B\"",
             "B, which is down, is removed from the members, and no node takes its place.",
         ),
-        Key::new("abort", NODE, "\"F\"", "Cancels the pending change for F, unless it has taken effect."),
+        Key::new(
+            "abort",
+            NODE,
+            "\"F\"",
+            "Cancels the pending change for F, unless that has already taken effect.",
+        ),
     ]
 }
 
@@ -198,20 +199,20 @@ pub fn network_faults() -> Vec<Key> {
             "partition",
             Shape::List(&NODES),
             "[[\"A\", \"D\"], [\"B\", \"C\"]]",
-            "Splits the network; nodes in no group form one more; replaces an earlier partition.",
+            "Splits the network into these groups, replacing any earlier partition. Nodes that are not listed form one more group.",
         ),
         Key::new(
             "link",
             Shape::Table(link),
             "{ from = \"A\", to = \"B\", cut = true }",
-            "Changes one direction; what is left out stays.",
+            "Changes the link from one node to another, in that direction only. It takes `cut`, `loss` and `delay`.",
         ),
-        Key::new("heal", Shape::True, "true", "Ends partitions and changes of links."),
+        Key::new("heal", Shape::True, "true", "Ends the partition, and restores all links."),
         Key::new(
             "network",
             Shape::Table(live_network),
             "{ loss = \"5%\" }",
-            "Changes what `[network]` says, for messages sent from now on; what is left out stays.",
+            "Changes `delay`, `loss` or `duplicate` of `[network]`. A `link` overrides it, and `heal` does not undo it.",
         ),
     ]
 }
@@ -232,27 +233,32 @@ pub fn messages() -> Vec<Key> {
     const SOME: Shape = Shape::Any(&[Shape::Table(matcher), Shape::Table(message)]);
     const COUNTED: Shape = Shape::Any(&[Shape::Table(counted), Shape::Table(message)]);
     vec![
-        Key::new("hold", SOME, "{ kind = \"write\", to = \"B\" }", "Messages that match wait."),
-        Key::new("release", SOME, "{}", "What it covers goes out in order, each message with a fresh delay."),
-        Key::new("deliver", Shape::Table(message), "{ message = 17 }", "That message arrives at once."),
-        Key::new("drop", COUNTED, "{ kind = \"write\" }", "The next messages that match are lost."),
         Key::new(
-            "duplicate",
-            COUNTED,
-            "{ kind = \"write\" }",
-            "The next messages that match are sent twice.",
+            "hold",
+            SOME,
+            "{ kind = \"write\", to = \"B\" }",
+            "Holds back all matching messages from now on.",
         ),
+        Key::new(
+            "release",
+            SOME,
+            "{}",
+            "Ends the matching holds, and sends their messages in order. `{}` matches all.",
+        ),
+        Key::new("deliver", Shape::Table(message), "{ message = 17 }", "Delivers that message at once."),
+        Key::new("drop", COUNTED, "{ kind = \"write\" }", "Loses the next matching message."),
+        Key::new("duplicate", COUNTED, "{ kind = \"write\" }", "Sends the next matching message twice."),
         Key::new(
             "replay",
             Shape::Table(counted),
             "{ kind = \"write\" }",
-            "The latest messages that match are sent again, whatever became of them. Copies are not replayed.",
+            "Sends the latest matching message again, even if it was delivered or lost.",
         ),
         Key::new(
             "corrupt",
             Shape::Table(counted),
             "{ kind = \"write\" }",
-            "The next messages that match are corrupted, and discarded by their receivers.",
+            "Corrupts the next matching message, so that its receiver discards it.",
         ),
     ]
 }
@@ -276,7 +282,7 @@ pub fn counted() -> Vec<Key> {
                 "count",
                 Shape::Number(1, MAX_COUNT as u64),
                 "3",
-                "How many; a replay sends at most 1,000.",
+                "How many messages; at most 1,000 for `replay`. `hold` and `release` take no count.",
             )
             .or("1"),
         ],
@@ -295,13 +301,23 @@ fn message() -> Vec<Key> {
 
 /// Actions of other kinds.
 #[must_use]
-pub(crate) fn others() -> Vec<Key> {
+pub fn others() -> Vec<Key> {
     const LOAD: Shape = Shape::Any(&[Shape::Table(workload), Shape::Words(|| vec!["stop"])]);
     vec![
-        Key::new("workload", LOAD, "{ rate = 100, for = \"2s\" }", "Starts many requests, or stops them."),
-        Key::new("set", Shape::Table(set), "{ r = 1 }", "Changes settings from the next request on."),
-        Key::new("repair", NODE, "\"A\"", "A compares its replicas with those of every peer at once."),
-        Key::new("note", Shape::True, "true", "Does nothing: the step only has its `say`."),
+        Key::new("workload", LOAD, "{ rate = 100, for = \"2s\" }", "Starts sending many requests."),
+        Key::new(
+            "set",
+            Shape::Table(set),
+            "{ r = 1 }",
+            "Changes settings of `[cluster]`, from the next request on.",
+        ),
+        Key::new(
+            "repair",
+            NODE,
+            "\"A\"",
+            "Starts anti-entropy between A and each node with which it shares keys.",
+        ),
+        Key::new("note", Shape::True, "true", "Does nothing. Use it for a step that has only a `say`."),
     ]
 }
 
@@ -310,24 +326,30 @@ pub(crate) fn others() -> Vec<Key> {
 pub fn workload() -> Vec<Key> {
     let count = |most: u32| Shape::Number(1, most.into());
     vec![
-        Key::new("clients", count(Workload::MAX_CLIENTS), "4", "Clients, which take turns.").or("1"),
+        Key::new("clients", count(Workload::MAX_CLIENTS), "4", "How many clients take turns, up to 10,000.")
+            .or("1"),
         Key::new(
             "rate",
             count(Workload::MAX_RATE),
             "100",
-            "Requests a second, evenly spaced, the first one at once.",
+            "Requests a second of all clients together, evenly spaced. It is required.",
         ),
-        Key::new("keys", count(Workload::MAX_KEYS), "10", "Keys: `key1`, `key2` …").or("1"),
+        Key::new(
+            "keys",
+            count(Workload::MAX_KEYS),
+            "10",
+            "How many keys, up to 1,000,000. They are named `key1`, `key2` and so on.",
+        )
+        .or("1"),
         Key::new(
             "zipf",
             Shape::Form("an exponent from 0.001 to 10, such as 0.99"),
             "0.99",
-            "The exponent of Zipf's law, by which some keys are asked for more often.",
+            "The exponent of Zipf's law, 0.001 to 10. The higher it is, the more requests go to `key1`.",
         )
         .or("uniform"),
-        Key::new("reads", RATIO, "\"90%\"", "The share of gets; all others put values of their own.")
-            .or("\"50%\""),
-        Key::new("for", TIME, "\"2s\"", "How long it lasts."),
+        Key::new("reads", RATIO, "\"90%\"", "The share of gets. The other requests are puts.").or("\"50%\""),
+        Key::new("for", TIME, "\"2s\"", "How long it lasts. It is required."),
     ]
 }
 

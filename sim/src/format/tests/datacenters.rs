@@ -13,7 +13,7 @@ ringside = 1
 
 [cluster]
 nodes = [\"e1\", \"e2\", \"e3\", \"w1\", \"w2\", \"w3\"]
-centres = { east = [\"e1\", \"e2\", \"e3\"], west = [\"w1\", \"w2\", \"w3\"] }
+datacenters = { east = [\"e1\", \"e2\", \"e3\"], west = [\"w1\", \"w2\", \"w3\"] }
 n = { east = 3, west = 3 }
 r = \"local-quorum\"
 w = \"local-quorum\"
@@ -165,10 +165,10 @@ fn mistakes_say_where_and_what_would_be_right() {
         let said = Scenario::parse(&text).unwrap_err().to_string();
         assert!(said.contains(must_say), "{to}: {said}");
     };
-    wrong("\"w3\"] }", "\"w9\"] }", "5:60: there is no node \"w9\"");
+    wrong("\"w3\"] }", "\"w9\"] }", "5:64: there is no node \"w9\"");
     wrong(", \"w3\"] }", "] }", "node w3 is in no datacenter");
     wrong("\"w3\"] }", "\"e3\"] }", "node e3 is in east already");
-    wrong("centres = { east", "centres = { e1", "\"e1\" is a node; a datacenter needs another name");
+    wrong("datacenters = { east", "datacenters = { e1", "\"e1\" is a node; a datacenter needs another name");
     wrong(
         "west = 3",
         "wets = 3",

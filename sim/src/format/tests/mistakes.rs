@@ -376,7 +376,7 @@ fn mistakes_in_expectations_have_a_place_and_a_hint() {
         ("[[expect]]\nop = \"w1\"\nhinted = [‸1]", "a table such as { holder = \"D\", owner = \"B\" }"),
         ("[[expect]]\nclaim = ‸\"linearisable\"\nverdict = \"holds\"", "did you mean \"linearizable\"?"),
         ("‸[[expect]]\nclaim = \"linearizable\"", "needs \"verdict\": write verdict = \"holds\""),
-        ("[[expect]]\nclaim = \"linearizable\"\nverdict = ‸\"true\"", "\"holds\" or \"broken\""),
+        ("[[expect]]\nclaim = \"linearizable\"\nverdict = ‸\"true\"", "\"holds\" or \"violated\""),
         ("‸[[expect]]\nkey = \"k\"\nvalues = []", "needs \"node\""),
         ("[[expect]]\nkey = \"k\"\nnode = ‸\"Z\"\nvalues = []", "there is no node \"Z\""),
         ("[[expect]]\nkey = \"k\"\nnode = \"A\"\nvalues = ‸\"v\"", "a list of texts"),

@@ -33,6 +33,10 @@ fn an_operators_spelling_means_the_same_as_ours() {
         ("racks = { A = 'x', C = 'x' }", "zones = { A = 'x', C = 'x' }"),
         ("racks = { x = ['C', 'A'] }", "zones = { A = 'x', C = 'x' }"),
         ("centers = { x = ['q'], y = ['p'] }", "nodes = ['q', 'p']\ncentres = { x = ['q'], y = ['p'] }"),
+        (
+            "[[expect]]\nproperty = 'fresh-reads'\nverdict = 'violated'",
+            "[[expect]]\nclaim = 'fresh-reads'\nverdict = 'broken'",
+        ),
         ("[[step]]\nat = '1s'\nset = { rf = 4, w = 'three' }", "[[step]]\nat = '1s'\nset = { n = 4, w = 3 }"),
         (
             "[[step]]\nat = '1s'\nget = { key = 'k', r = 'TWO' }",

@@ -48,7 +48,7 @@ fn write(file: &ScenarioFile, mut fields: Fields) -> Fields {
         Placement::Even => quoted("even"),
         Placement::Partitions(partitions) => format!("{{ partitions = {partitions} }}"),
     });
-    fields.add_unless(zones.is_empty(), "zones", || {
+    fields.add_unless(zones.is_empty(), "racks", || {
         let mut table = Fields::default();
         zones.iter().for_each(|(node, zone)| table.add(&key(setup.name(*node)), quoted(zone)));
         table.inline()
@@ -59,7 +59,7 @@ fn write(file: &ScenarioFile, mut fields: Fields) -> Fields {
         for centre in centres {
             table.add(&key(&centre.name), list(centre.nodes.iter().map(|node| quoted(setup.name(*node)))));
         }
-        fields.add("centres", table.inline());
+        fields.add("datacenters", table.inline());
     }
     live_settings(setup, &mut fields);
     fixed_settings(setup, &mut fields);

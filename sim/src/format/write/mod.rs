@@ -147,8 +147,8 @@ impl Writer<'_> {
                 });
             }
             Expected::Claim { claim, verdict } => {
-                fields.add("claim", quoted(claim.name()));
-                fields.add("verdict", quoted(verdict.name()));
+                fields.add("property", quoted(claim.name()));
+                fields.add("verdict", quoted(verdict.word()));
             }
             Expected::Stored { key, node, values } => {
                 fields.add("key", quoted(key.as_str()));

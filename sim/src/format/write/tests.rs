@@ -73,7 +73,7 @@ until = \"1.5ms\"
 nodes = 3
 vnodes = 4
 partitioning = { partitions = 8 }
-zones = { A = \"eu\", C = \"us east\" }
+racks = { A = \"eu\", C = \"us east\" }
 timeout = \"90s\"
 sync = \"2s\"
 
@@ -163,7 +163,7 @@ fn every_setting_is_written_and_read_again() {
     // A preset is written as its settings, and the others only where they are set.
     let later = FIXED_SETTINGS.iter().map(|setting| setting.key.name);
     let later = later.filter(|key| !["versions", "counters", "sync"].contains(key));
-    let optional: Vec<&str> = ["preset", "salt", "merkle", "centres"].into_iter().chain(later).collect();
+    let optional: Vec<&str> = ["preset", "salt", "merkle", "datacenters"].into_iter().chain(later).collect();
     let keys = schema::cluster().into_iter().map(|key| key.name);
     let missing: Vec<_> = keys.filter(|key| settings.iter().all(|(name, _)| name != key)).collect();
     assert_eq!(missing, optional, "the keys of [cluster] that a default setup does not write");

@@ -10,7 +10,7 @@ mod row;
 mod settings;
 mod words;
 
-pub use crate::support::spelling::aliases::aliases;
+pub use crate::support::spelling::aliases::{ALIASES, aliases};
 pub use level::{LEVELS, level_name, level_named};
 pub(crate) use level::{level, written as written_level};
 pub use row::{FixedSetting, Setting};
@@ -31,7 +31,7 @@ pub struct Key {
     pub example: &'static str,
     /// Its meaning, in Markdown.
     pub about: &'static str,
-    /// The URL fragment of the manual's section on this key, without `#`; empty if there is none.
+    /// A link to the manual's section on this key, from the page on the scenario format; empty if there is none.
     pub see: &'static str,
 }
 
@@ -74,8 +74,8 @@ impl Key {
         Self { default, ..self }
     }
 
-    pub(crate) const fn see(self, heading: &'static str) -> Self {
-        Self { see: heading, ..self }
+    pub(crate) const fn see(self, link: &'static str) -> Self {
+        Self { see: link, ..self }
     }
 }
 

@@ -1,6 +1,6 @@
 //! The table of settings. The reader and the writer of files, the schema, links, `set` and `versus` follow from it.
 //!
-//! A row has a setting's key and type, its meaning, the heading of the manual that says more, and the form of its values with their
+//! A row has a setting's key and type, its meaning, a link to the section of the manual that says more, and the form of its values with their
 //! bounds. The default is that of the field which holds the setting.
 //!
 //! - A `live` setting may change while a cluster runs, and is the field of [`Config`] that its key names. Its row also has its name
@@ -29,7 +29,7 @@ settings! {
     live {
         n: u32 {
             about: "Replicas per key, in total or per datacenter.",
-            see: "datacenters",
+            see: "#datacenters",
             form: REPLICAS,
             label: "N",
             offered: [],
@@ -37,7 +37,7 @@ settings! {
         }
         r: u32 {
             about: "Replies that a get waits for, at most N, or a level.",
-            see: "levels",
+            see: "model.md#levels",
             form: REPLIES,
             label: "R",
             offered: [],
@@ -46,7 +46,7 @@ settings! {
         }
         w: u32 {
             about: "Acknowledgements that a put waits for, at most N, or a level.",
-            see: "levels",
+            see: "model.md#levels",
             form: ACKS,
             label: "W",
             offered: [],
@@ -54,8 +54,8 @@ settings! {
             level: write_level / "The consistency level of puts and deletes, instead of W.",
         }
         quorum: Quorum {
-            about: "Whose answers count.",
-            see: "quorums",
+            about: "Whether only replicas count towards R and W, or fallbacks too.",
+            see: "model.md#quorums",
             form: word(),
             label: "Quorum",
             offered: [Quorum::Strict, Quorum::Sloppy],
@@ -63,7 +63,7 @@ settings! {
         }
         read_repair: ReadRepair {
             about: "When a get repairs stale replicas: after its answer, before it, or never.",
-            see: "read-repair",
+            see: "model.md#read-repair",
             form: word(),
             label: "Read repair",
             offered: [ReadRepair::Off, ReadRepair::Async, ReadRepair::Blocking],
@@ -72,7 +72,7 @@ settings! {
         // With a sloppy quorum, hinted handoff is on whichever value is set. The page then shows the first offered value, “on”.
         hinted_handoff: bool {
             about: "Whether fallbacks keep writes for replicas that are not up.",
-            see: "hinted-handoff",
+            see: "model.md#hinted-handoff",
             form: SWITCH,
             label: "Hinted handoff",
             offered: [true, false],
@@ -80,7 +80,7 @@ settings! {
         }
         anti_entropy: Option<Span> {
             about: "How often a node compares its replicas with a peer.",
-            see: "anti-entropy",
+            see: "model.md#anti-entropy",
             form: INTERVAL,
             label: "Anti-entropy",
             offered: [None, Some(MS_100), Some(SECOND), Some(Span::from_secs(10))],
@@ -88,7 +88,7 @@ settings! {
         }
         gossip: Option<Span> {
             about: "How often a node gossips.",
-            see: "gossip",
+            see: "model.md#gossip",
             form: INTERVAL,
             label: "Gossip",
             offered: [None, Some(MS_100), Some(SECOND)],
@@ -96,7 +96,7 @@ settings! {
         }
         gossip_fanout: u32 {
             about: "How many live members a node gossips with per round.",
-            see: "gossip",
+            see: "model.md#gossip",
             form: FANOUT,
             label: "Gossip fan-out",
             offered: [1, 2, 3],
@@ -104,7 +104,7 @@ settings! {
         }
         failure_detector: Detector {
             about: "When a node is suspected.",
-            see: "failure-detection",
+            see: "model.md#failure-detection",
             form: DETECTOR,
             label: "Failure detector",
             offered: [Detector::Off, phi(3), phi(8), phi(12), Detector::Timeout(Span::from_millis(500))],
@@ -112,7 +112,7 @@ settings! {
         }
         tombstones: Tombstones {
             about: "When tombstones are collected.",
-            see: "tombstones",
+            see: "model.md#tombstones",
             form: TOMBSTONES,
             label: "Tombstones",
             offered: [Tombstones::Keep, Tombstones::Grace(Span::from_secs(10)), Tombstones::AllReplicas],
@@ -123,7 +123,7 @@ settings! {
             },
         }
         timeout: Span {
-            about: "How long a coordinator collects answers.",
+            about: "How long a coordinator waits for answers.",
             see: "",
             form: TIME,
             label: "Timeout",
@@ -131,8 +131,8 @@ settings! {
             said: |limit| format!("a timeout of {limit}"),
         }
         hint_window: Span {
-            about: "How long a hint is kept or, under Cassandra's rules, for how long an outage gets hints.",
-            see: "hinted-handoff",
+            about: "How long a hint is kept. Under Cassandra's rules, how long a node that is down gets hints.",
+            see: "model.md#hinted-handoff",
             form: TIME,
             label: "Hint window",
             offered: [SECOND, Span::from_secs(10), Span::from_secs(60), HOUR, HOUR.times(3)],
@@ -140,7 +140,7 @@ settings! {
         }
         clock_limit: u32 {
             about: "How many entries a version vector keeps; 0 keeps all.",
-            see: "versions",
+            see: "model.md#versions",
             form: ENTRIES,
             label: "Clock limit",
             offered: [0, 1, 2, 3, 5, 10],
@@ -151,7 +151,7 @@ settings! {
         }
         pending_acks: PendingAcks {
             about: "Whether the ack of a node that is still receiving the key counts towards W.",
-            see: "changes-of-the-members",
+            see: "model.md#membership-changes",
             form: word(),
             label: "Pending acks",
             offered: [PendingAcks::Extra, PendingAcks::Count],
@@ -159,7 +159,7 @@ settings! {
         }
         stream_from: StreamFrom {
             about: "Where a new owner streams a range from: its previous owner, or any owner.",
-            see: "changes-of-the-members",
+            see: "model.md#membership-changes",
             form: word(),
             label: "Stream from",
             offered: [StreamFrom::Giver, StreamFrom::Any],
@@ -167,7 +167,7 @@ settings! {
         }
         capacity: Capacity {
             about: "How many reads and writes a node can do in a second.",
-            see: "capacity",
+            see: "model.md#capacity",
             form: CAPACITY,
             label: "Capacity",
             offered: [],
@@ -181,56 +181,56 @@ settings! {
     fixed {
         versions: Versions {
             about: "How versions are ordered, and conflicts detected.",
-            see: "versions",
+            see: "model.md#versions",
             form: word(),
             example: "\"dotted\"",
             home: config.versions,
         }
         counters: Counters {
-            about: "What the counter of a version counts.",
-            see: "versions",
+            about: "Whether a node counts its writes of all keys together, or of each key.",
+            see: "model.md#versions",
             form: word(),
             example: "\"per-actor\"",
             home: config.counters,
         }
         read_fanout: ReadFanout {
             about: "Whether a get asks all replicas, or only as many as it needs.",
-            see: "read-fan-out",
+            see: "model.md#read-fan-out",
             form: word(),
             example: "\"needed\"",
             home: config.read_fanout,
         }
         coordinator: Coordination {
-            about: "Which node coordinates a request. In format 1, the default is a replica.",
-            see: "coordinators",
+            about: "Whether any node may coordinate a request, or only a replica.",
+            see: "model.md#coordinators",
             form: word(),
             example: "\"replica\"",
             home: config.coordinator,
         }
         hint_holder: HintHolder {
             about: "Which node keeps the hint for a replica that misses a write.",
-            see: "hint-holder",
+            see: "model.md#hint-holder",
             form: word(),
             example: "\"coordinator\"",
             home: config.hint_holder,
         }
         rules: RuleSet {
-            about: "Whose rules apply where no other setting decides, such as to timestamps, retries, hints and repairs.",
-            see: "cassandras-rules",
+            about: "Whose rules apply to timestamps, retries, hints and repairs.",
+            see: "model.md#cassandras-rules",
             form: word(),
             example: "\"cassandra\"",
             home: config.rules,
         }
         client_routing: ClientRouting {
             about: "Whether clients stay in their own datacenters, or ask any node.",
-            see: "client-routing",
+            see: "model.md#client-routing",
             form: word(),
             example: "\"any\"",
             home: client_routing,
         }
         sync: Option<Span> {
-            about: "When writes are durable.",
-            see: "durability",
+            about: "How often a node syncs its writes to its disk.",
+            see: "model.md#durability",
             form: SYNC,
             example: "\"1s\"",
             home: sync,

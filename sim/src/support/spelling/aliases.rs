@@ -7,6 +7,27 @@ pub(crate) const GRACE_SECONDS: &str = "gc_grace_seconds";
 /// The alias of `partitioning` that takes a plain number of partitions.
 pub(crate) const RING_SIZE: &str = "ring_size";
 
+/// The keys of scenario files, and the values that are words, which have other spellings.
+pub const ALIASES: [(&str, &[&str]); 17] = [
+    ("n", &["replication_factor", "rf", "n_val"]),
+    ("r", &["read_consistency"]),
+    ("w", &["write_consistency"]),
+    ("vnodes", &["num_tokens"]),
+    ("partitioning", &[RING_SIZE]),
+    ("racks", &["zones"]),
+    ("datacenters", &["centres", "datacentres", "centers"]),
+    ("datacenter", &["datacentre"]),
+    ("hinted_handoff", &["hinted_handoff_enabled"]),
+    ("hint_window", &["max_hint_window"]),
+    ("tombstones", &[GRACE_SECONDS]),
+    ("colours", &["colors"]),
+    ("property", &["claim"]),
+    ("violated", &["broken"]),
+    ("last-write-wins", &["lww"]),
+    ("off", &["none"]),
+    ("sequence", &["spacetime"]),
+];
+
 /// The other spellings of a key of scenario files, or of a value that is a word.
 ///
 /// ```
@@ -14,24 +35,7 @@ pub(crate) const RING_SIZE: &str = "ring_size";
 /// ```
 #[must_use]
 pub fn aliases(word: &str) -> &'static [&'static str] {
-    match word {
-        "centres" => &["datacenters", "datacentres", "centers"],
-        "datacenter" => &["datacentre"],
-        "colours" => &["colors"],
-        "zones" => &["racks"],
-        "n" => &["replication_factor", "rf", "n_val"],
-        "r" => &["read_consistency"],
-        "w" => &["write_consistency"],
-        "vnodes" => &["num_tokens"],
-        "partitioning" => &[RING_SIZE],
-        "tombstones" => &[GRACE_SECONDS],
-        "hint_window" => &["max_hint_window"],
-        "hinted_handoff" => &["hinted_handoff_enabled"],
-        "last-write-wins" => &["lww"],
-        "spacetime" => &["sequence"],
-        "off" => &["none"],
-        _ => &[],
-    }
+    ALIASES.iter().find(|(known, _)| *known == word).map_or(&[], |(_, aliases)| aliases)
 }
 
 /// A word, followed by its aliases.

@@ -40,7 +40,7 @@ pub(super) fn KeyTab() -> Html {
         let zones = if view.setup().zones.is_empty() {
             ""
         } else {
-            ", taking one from every zone before a second from any"
+            ", taking one from every rack before a second from any"
         };
         let holders = match list.len() {
             1 => "node clockwise from there holds it".to_owned(),

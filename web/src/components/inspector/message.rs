@@ -12,7 +12,7 @@ pub(super) fn MessageTab() -> Html {
     page.with_view(|view| {
         let Some(id) = view.selection.message else {
             return html! {
-                <p class="quiet">{ "No message selected. Select one in the ring or in the space-time diagram." }</p>
+                <p class="quiet">{ "No message selected. Select one in the ring or in the sequence diagram." }</p>
             };
         };
         let Some(card) = inspect::message(view, id) else {

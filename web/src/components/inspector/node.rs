@@ -27,7 +27,7 @@ pub(super) fn NodeTab() -> Html {
                 <dl class="facts">
                     <dt>{ "first replica" }</dt><dd>{ share(ring, selected) }</dd>
                     if let Some(zone) = view.setup().zone(selected) {
-                        <dt>{ "zone" }</dt><dd>{ zone.to_owned() }</dd>
+                        <dt>{ "rack" }</dt><dd>{ zone.to_owned() }</dd>
                     }
                     <dt>{ "started" }</dt><dd>{ starts(node) }</dd>
                     <dt>{ "writes" }</dt><dd>{ format!("{} coordinated since it started", node.minted) }</dd>

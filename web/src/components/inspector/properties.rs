@@ -36,8 +36,8 @@ fn property(guarantee: &Guarantee, judgement: Option<&Judgement>, over: bool) ->
     let claim = guarantee.property();
     let words = text::property(claim);
     let (verdict, alarm) = match judgement.map(|judgement| judgement.verdict) {
-        Some(Verdict::Broken) => ("violated", true),
-        Some(verdict) if over => (verdict.name(), false),
+        Some(verdict @ Verdict::Broken) => (verdict.word(), true),
+        Some(verdict) if over => (verdict.word(), false),
         Some(Verdict::Holds | Verdict::NotApplicable) | None => ("not violated so far", false),
     };
     let why = judgement.map_or("Not checked yet.", |judgement| &judgement.why);

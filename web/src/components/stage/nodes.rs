@@ -80,7 +80,7 @@ pub(crate) fn Nodes(props: &NodesProps) -> Html {
         let disc = |node: &ringside_sim::NodeSnapshot| {
             let (at, reach) = place(node.id)?;
             let label = format!("Node {}, {}", node.name, view.condition(node.id));
-            let zone = view.setup().zone(node.id).map(|zone| format!("in zone {zone}"));
+            let zone = view.setup().zone(node.id).map(|zone| format!("in rack {zone}"));
             let hints = match node.hints.len() {
                 0 => None,
                 1 => Some("keeps 1 hint".to_owned()),

@@ -111,7 +111,7 @@ fn Sides(props: &SidesProps) -> Html {
                 <button ref={cut_button} type="button" class="primary" onclick={cut}>{ "Cut" }</button>
                 if zones_of(setup) > 1 {
                     <button type="button" onclick={zones}>
-                        { if setup.centres.is_empty() { "Cut between zones" } else { "Cut between datacenters" } }
+                        { if setup.centres.is_empty() { "Cut between racks" } else { "Cut between datacenters" } }
                     </button>
                 }
                 <button type="button" onclick={cancel}>{ "Cancel" }</button>

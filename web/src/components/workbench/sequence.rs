@@ -13,7 +13,7 @@ pub(crate) fn SequenceStrip() -> Html {
     let page = use_page();
     let (is_folded, title) = use_fold("Sequence diagram", true);
     html! {
-        <section class={classes!("spacetime", is_folded.then_some("folded"))} aria-label="Space-time diagram" tabindex="0"
+        <section class={classes!("spacetime", is_folded.then_some("folded"))} aria-label="Sequence diagram" tabindex="0"
             onkeydown={keys::listener(&page)}>
             { title }
             if !is_folded { <Strip/> }

@@ -1,19 +1,23 @@
 //! The tables of `docs/reference/scenario-format.md`, made from the keys of the format.
-//!
-//! `RINGSIDE_WRITE=1 cargo test -p ringside manual` regenerates them.
 
+use super::{code, update};
 use ringside_sim::ScenarioFile;
 use ringside_sim::scenario::format;
-use ringside_sim::vocabulary::{FixedSetting, Key, Shape, aliases};
+use ringside_sim::vocabulary::{ALIASES, FixedSetting, Key, Shape};
 
-const MANUAL: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/reference/scenario-format.md");
-
-/// The table between `<!-- NAME -->` and `<!-- end -->`.
 fn table(name: &str) -> String {
     match name {
         "settings" => settings(&format::set()),
         "fixed settings" => settings(&format::fixed()),
-        "aliases" => other_spellings(&format::cluster()),
+        "aliases" => other_spellings(),
+        "file" => keys(&format::file()),
+        "merkle" => keys(&format::merkle()),
+        "step" => keys(&format::of_every_step()),
+        "other actions" => actions(&format::others()),
+        "expect" => keys(&format::expectation()),
+        "lesson" => keys(&format::lesson()),
+        "stop" => keys(&format::stop()),
+        "colours" => keys(&format::colours()),
         "ring" => keys(&format::ring()),
         "callout" => keys(&format::callout()),
         "challenge" => keys(&format::challenge()),
@@ -43,26 +47,43 @@ fn settings(keys: &[Key]) -> String {
             None => listed.iter().find(|(name, _)| name == key.name).map(|(_, value)| value.clone()),
         };
         let default = default.as_deref().map(code).unwrap_or_default();
-        let name =
-            if key.see.is_empty() { code(key.name) } else { format!("[`{}`](#{})", key.name, key.see) };
+        let name = linked(key, key.name);
         format!("| {name} | {default} | {} | {} |\n", values(&key.shape), key.about)
     };
     let rows: String = keys.iter().map(row).collect();
     format!("| key | default | values | meaning |\n|---|---|---|---|\n{rows}")
 }
 
-fn other_spellings(keys: &[Key]) -> String {
-    let row = |key: &Key| format!("| `{}` | `{}` |\n", key.name, aliases(key.name).join("`, `"));
-    let rows: String = keys.iter().filter(|key| !aliases(key.name).is_empty()).map(row).collect();
-    format!("| key | also |\n|---|---|\n{rows}")
+fn other_spellings() -> String {
+    let row = |(name, aliases): (&str, &[&str])| {
+        let aliases: Vec<String> = aliases.iter().copied().map(code).collect();
+        format!("| `{name}` | {} |\n", aliases.join(", "))
+    };
+    format!("| name | aliases |\n|---|---|\n{}", ALIASES.map(row).concat())
+}
+
+/// A text as code, with a link to the key's section if it has one.
+fn linked(key: &Key, text: &str) -> String {
+    if key.see.is_empty() { code(text) } else { format!("[`{text}`]({})", key.see) }
+}
+
+/// A key with its example. Some keys that hold tables have none.
+fn written(key: &Key) -> String {
+    let name = key.name;
+    match key.shape {
+        Shape::List(Shape::Table(_)) | Shape::Table(_) if ["", "[]"].contains(&key.example) => {
+            name.to_owned()
+        }
+        _ => format!("{name} = {}", key.example),
+    }
 }
 
 fn keys(keys: &[Key]) -> String {
     let default =
         |key: &Key| if key.default.starts_with('"') { code(key.default) } else { key.default.to_owned() };
-    let row = |key: &Key| format!("| {} | {} | {} |\n", code(key.name), default(key), key.about);
+    let row = |key: &Key| format!("| {} | {} | {} |\n", linked(key, &written(key)), default(key), key.about);
     let rows: String = keys.iter().map(row).collect();
-    format!("| key | default | meaning |\n|---|---|---|\n{rows}")
+    format!("| key, with an example | default | meaning |\n|---|---|---|\n{rows}")
 }
 
 fn actions(actions: &[Key]) -> String {
@@ -100,35 +121,7 @@ fn values(shape: &Shape) -> String {
     }
 }
 
-fn code(text: &str) -> String {
-    format!("`{text}`")
-}
-
-/// The manual with every table regenerated.
-fn regenerated(manual: &str) -> String {
-    const END: &str = "<!-- end -->";
-    let mut out = String::new();
-    let mut rest = manual;
-    while let Some(start) = rest.find("<!-- ") {
-        let (before, marked) = rest.split_at(start);
-        let (marker, after) = marked.split_once(" -->\n").expect("a marker ends its line");
-        let end = after.find(END).expect("a table ends at its marker");
-        out += &format!("{before}{marker} -->\n{}{END}", table(marker.trim_start_matches("<!-- ")));
-        rest = &after[end + END.len()..];
-    }
-    out + rest
-}
-
 #[test]
 fn the_manual_has_every_key_as_the_format_has_it() {
-    let manual = std::fs::read_to_string(MANUAL).unwrap();
-    let new = regenerated(&manual);
-    if std::env::var_os("RINGSIDE_WRITE").is_some() {
-        std::fs::write(MANUAL, &new).unwrap();
-    } else {
-        assert!(
-            new == manual,
-            "the tables are out of date; RINGSIDE_WRITE=1 cargo test -p ringside manual mends them"
-        );
-    }
+    assert!(!update("scenario-format.md", table).is_empty());
 }
