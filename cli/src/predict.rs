@@ -55,7 +55,7 @@ pub(crate) struct Arguments {
     /// Acknowledgements that a write waits for: 1 to N, or a level
     #[arg(long, value_parser = |given: &str| levels::parse(given, "--w"))]
     w: Option<Level>,
-    /// How long each leg of a request takes, such as lnkd-disk or 'exponential 5ms'
+    /// How long each leg of a request takes, such as 'lnkd-disk' or 'exponential 5ms'
     #[arg(long, value_name = "L")]
     latency: Vec<String>,
     /// Whether the coordinator is outside the replicas, or is a replica

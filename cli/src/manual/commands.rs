@@ -29,14 +29,21 @@ fn row(argument: &Arg) -> String {
         _ => described.trim_end_matches(']').to_owned(),
     };
     let name = argument.to_string().replace(['<', '>'], "");
-    let meaning: Vec<String> = meaning.split(' ').map(with_options_as_code).collect();
+    let meaning: Vec<String> = meaning.split(' ').map(with_code).collect();
     format!("| `{name}` | {default} | {}. |\n", meaning.join(" "))
 }
 
-/// mdBook would print the two hyphens of an option as a dash.
-fn with_options_as_code(word: &str) -> String {
-    let option = word.trim_end_matches([',', ':', ';']);
-    if option.starts_with("--") { word.replace(option, &code(option)) } else { word.to_owned() }
+/// Marks options and quoted texts as code. mdBook would print two hyphens as a dash, and make quotes curly.
+fn with_code(word: &str) -> String {
+    const QUOTES: [char; 2] = ['\'', '"'];
+    let bare = word.trim_end_matches([',', ':', ';']);
+    if bare.starts_with("--") {
+        word.replace(bare, &code(bare))
+    } else if bare.starts_with(QUOTES) || bare.ends_with(QUOTES) {
+        word.replace(QUOTES, "`")
+    } else {
+        word.to_owned()
+    }
 }
 
 #[test]

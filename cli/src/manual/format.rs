@@ -48,10 +48,10 @@ fn settings(keys: &[Key]) -> String {
         };
         let default = default.as_deref().map(code).unwrap_or_default();
         let name = linked(key, key.name);
-        format!("| {name} | {default} | {} | {} |\n", values(&key.shape), key.about)
+        format!("| {name} | {default} | {}<br>Values: {}. |\n", key.about, values(&key.shape))
     };
     let rows: String = keys.iter().map(row).collect();
-    format!("| key | default | values | meaning |\n|---|---|---|---|\n{rows}")
+    format!("| key | default | meaning |\n|---|---|---|\n{rows}")
 }
 
 fn other_spellings() -> String {

@@ -35,8 +35,8 @@ Exit status:
 pub(crate) struct Options {
     #[arg(value_name = "FILE", required = true, help = input::HELP, value_parser = options::path())]
     files: Vec<PathBuf>,
-    /// Also fail where 'ringside swarm' would, whatever the file expects: a violated guarantee,
-    /// a healed cluster that does not come to rest, or a second run that differs
+    /// Also fail where 'ringside swarm' would, whatever the file expects: a guaranteed
+    /// property is violated, a healed cluster does not become quiet, or a second run differs
     #[arg(long, verbatim_doc_comment)]
     strict: bool,
     /// Override the scenario's seed

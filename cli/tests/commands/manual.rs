@@ -44,14 +44,26 @@ fn the_tour_sizes_a_cluster_as_ring_does() {
     let file = block(&page, "toml");
     let shown = block(&page, "console").split("…\n").nth(1).unwrap();
     assert!(stdout(&["ring", "-"], file).contains(shown));
-    let takes_the_load = |nodes: &u32| {
+    let limit = |nodes: &u32| {
         let report =
             stdout(&["ring", "-", "--json"], &file.replace("nodes = 12", &format!("nodes = {nodes}")));
         let report: serde_json::Value = serde_json::from_str(&report).unwrap();
-        report["saturation"]["puts_per_second"].as_f64().unwrap() > 12_000.0
+        report["saturation"]["puts_per_second"].as_f64().unwrap()
     };
-    let needed = (12..20).find(takes_the_load).unwrap();
-    assert!(page.contains(&format!("which here takes {needed}.")), "{needed}");
+    let needed = [12_000.0, 15_000.0].map(|rate| (12..20).find(|nodes| limit(nodes) > rate).unwrap());
+    assert_eq!(needed, [14, 17]);
+    assert!(page.contains("which here takes 14.") && page.contains("Here that takes 17."));
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test --only native"]
+fn a_crash_overloads_the_smaller_cluster_of_the_tour_and_not_the_larger_one() {
+    let page = page("docs/tour/capacity.md");
+    let (_, section) = page.split_once("### Testing the result").unwrap();
+    let report = |file: &str| stdout(&["run", "-", "--memory", "4"], file);
+    let file = block(section, "toml");
+    assert!(report(file).contains(block(section, "console").split("…\n").nth(1).unwrap()));
+    assert!(!report(&file.replace("nodes = 14", "nodes = 17")).contains("Overload"));
 }
 
 #[test]

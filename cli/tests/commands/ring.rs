@@ -126,5 +126,6 @@ fn a_run_is_overloaded_just_above_the_rate_of_saturation_and_not_below_it() {
         let report = output(&["run", "-"], &format!("{cluster}{load}"));
         assert_eq!(report.contains("Overload "), is_overloaded, "{report}");
     }
-    assert!(!output(&["ring", "-"], "ringside = 2").contains("saturates"));
+    assert!(text.contains("Availability ignores capacity"), "{text}");
+    assert!(!output(&["ring", "-"], "ringside = 2").contains("capacity"));
 }

@@ -184,6 +184,9 @@ impl Availability {
         if model.sloppy {
             assumptions.push("Quorums are sloppy: fallbacks count, so a get that succeeds may miss data.");
         }
+        if setup.capacity.limit().is_some() {
+            assumptions.push("Availability ignores capacity: the nodes that remain may be overloaded.");
+        }
         Self { ownership, scopes, rows, assumptions, states }
     }
 }

@@ -1,6 +1,7 @@
 //! `[cluster]`: nodes, ring and settings, and which settings a step may change.
 
 use super::edition::Edition;
+use super::step::MemberChanges;
 use super::{schema, topology};
 use crate::model::capacity::Capacity;
 use crate::model::preset::Store;
@@ -20,13 +21,13 @@ pub(super) fn cluster(
     document: &Table<'_>,
     edition: Edition,
     setup: &mut Setup,
-    joiners: &[Item<'_>],
+    changes: &MemberChanges<'_>,
 ) -> Read<()> {
     let keys = names(&schema::cluster());
     let table =
         document.get("cluster").map(|item| item.table(&keys, "a table: write [cluster]")).transpose()?;
     let placed = document.get("ring").map(|item| super::ring::table(&item)).transpose()?;
-    topology::read(table.as_ref(), &super::ring::placed(placed.as_ref())?, setup, joiners)?;
+    topology::read(table.as_ref(), &super::ring::placed(placed.as_ref())?, setup, changes)?;
     let preset = table.as_ref().and_then(|table| table.get("preset"));
     let preset = preset.map(|item| item.choice(&Store::WORDS)).transpose()?;
     setup.config = edition.defaults(preset);

@@ -78,14 +78,13 @@ fn scenario(document: &Table<'_>, edition: Edition) -> Read<(ScenarioFile, Vec<u
     };
     let mut setup = Setup::default();
     let raw_lesson = document.get("lesson").map(|item| lesson::raw(&item)).transpose()?;
-    let mut joiners = step::joiners(&tables(document, "step", MAX_STEPS)?)?;
-    if let Some(raw) = &raw_lesson {
-        joiners.extend(raw.joiners()?);
-    }
+    let mut actions = step::actions(&tables(document, "step", MAX_STEPS)?)?;
+    actions.extend(raw_lesson.iter().flat_map(lesson::Raw::actions));
+    let changes = step::MemberChanges::of(&actions)?;
     if let Some(item) = document.get("seed") {
         setup.seed = item.number(0..=i64::MAX.unsigned_abs())?;
     }
-    cluster::cluster(document, edition, &mut setup, &joiners)?;
+    cluster::cluster(document, edition, &mut setup, &changes)?;
     let data = data(document, &setup)?;
     let filler = filler(document, &setup)?;
     if let Some(item) = document.get("network") {

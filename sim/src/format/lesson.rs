@@ -74,19 +74,14 @@ fn raw_action<'t>(item: &Item<'t>) -> Read<RawAction<'t>> {
 }
 
 impl<'t> Raw<'t> {
-    /// The names of the nodes that join in tasks, in file order.
-    pub(super) fn joiners(&self) -> Read<Vec<Item<'t>>> {
-        let mut names = Vec::new();
-        for deed in self.deeds() {
-            names.extend(step::joiner(&deed.action)?);
-        }
-        Ok(names)
+    /// The actions of all tasks, in file order.
+    pub(super) fn actions(&self) -> Vec<Item<'t>> {
+        self.deeds().map(|deed| deed.action).collect()
     }
 
     /// Reads the lesson and adds the operations of its tasks to `ops`. Only the lesson itself can refer to them.
     pub(super) fn read(&self, setup: &Setup, nodes: &Nodes<'_>, ops: &mut Ops) -> Read<Lesson> {
-        let actions: Vec<Item<'_>> = self.deeds().map(|deed| deed.action).collect();
-        let names = ops.extend(&actions)?;
+        let names = ops.extend(&self.actions())?;
         let known = Scope { nodes, ops };
         let mut names = names.iter().map(Option::as_deref);
         let mut stops: Vec<Stop> = Vec::new();

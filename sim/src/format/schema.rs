@@ -325,22 +325,16 @@ pub(crate) fn step() -> Vec<Key> {
 #[must_use]
 pub fn of_every_step() -> Vec<Key> {
     let say = Key::new("say", Shape::Text, "\"Alice puts milk.\"", "The caption, from this step on.");
-    [time(), vec![say]].concat()
+    let about = "A delay after that request or, without `after`, after the step before this one.";
+    let plus = Key::new("plus", TIME, "\"5ms\"", about).or("0 with `after`, otherwise 1 ms");
+    [time(), vec![plus, say]].concat()
 }
 
 /// The time of a step or a stop.
-#[must_use]
-pub(crate) fn time() -> Vec<Key> {
+fn time() -> Vec<Key> {
     vec![
         Key::new("at", TIME, "\"10ms\"", "The time, from the beginning of the run."),
         Key::new("after", OP, "\"w1\"", "The `id` of a request that must have ended, whatever its outcome."),
-        Key::new(
-            "plus",
-            TIME,
-            "\"5ms\"",
-            "A delay after that request. In a step without `after`, a delay after the step before it.",
-        )
-        .or("0 with `after`, otherwise 1 ms"),
     ]
 }
 
@@ -512,7 +506,8 @@ pub fn stop() -> Vec<Key> {
         ),
         text("then", "\"The hint is gone.\"", "The caption once the task is done."),
     ];
-    [time(), stop].concat()
+    let plus = Key::new("plus", TIME, "\"5ms\"", "With `after`: a delay after that request.").or("0");
+    [time(), vec![plus], stop].concat()
 }
 
 /// The keys of an action in `do`.

@@ -84,13 +84,31 @@ pub(super) fn steps(items: &[Item<'_>], setup: &Setup, nodes: &Nodes<'_>) -> Rea
     Ok(Steps { all, written, ops })
 }
 
-/// The names of the nodes that join, or take another one's place, in file order.
-pub(super) fn joiners<'t>(items: &[Item<'t>]) -> Read<Vec<Item<'t>>> {
-    let mut names = Vec::new();
-    for item in items {
-        names.extend(joiner(&raw(item)?.action)?);
+/// The action of each of these steps.
+pub(super) fn actions<'t>(items: &[Item<'t>]) -> Read<Vec<Item<'t>>> {
+    items.iter().map(|item| Ok(raw(item)?.action)).collect()
+}
+
+/// The names of the nodes that a file's membership changes add and take away, in file order.
+#[derive(Default)]
+pub(super) struct MemberChanges<'t> {
+    pub(super) joiners: Vec<Item<'t>>,
+    pub(super) leavers: Vec<Item<'t>>,
+}
+
+impl<'t> MemberChanges<'t> {
+    pub(super) fn of(actions: &[Item<'t>]) -> Read<Self> {
+        let mut changes = Self::default();
+        for action in actions {
+            changes.joiners.extend(joiner(action)?);
+            changes.leavers.extend(match action.name() {
+                "leave" | "remove" => Some(*action),
+                "replace" => Some(action::replaced(action)?[0]),
+                _ => None,
+            });
+        }
+        Ok(changes)
     }
-    Ok(names)
 }
 
 /// The name of the node that joins, or takes another one's place, by this action.

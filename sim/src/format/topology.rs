@@ -1,5 +1,6 @@
 //! The nodes of `[cluster]`, and the datacenters and racks that they are in.
 
+use super::step::MemberChanges;
 use crate::model::setup::{Centre, Setup};
 use crate::support::names::{MAX_NAME, node_name};
 use crate::support::spelling::read::{Item, Read, Table, grouped};
@@ -15,17 +16,17 @@ pub(super) fn read(
     table: Option<&Table<'_>>,
     placed: &[(usize, Item<'_>)],
     setup: &mut Setup,
-    later: &[Item<'_>],
+    changes: &MemberChanges<'_>,
 ) -> Read<()> {
     let get = |key| table?.get(key);
     if let Some(item) = get("nodes") {
         setup.names = node_names(&item)?;
     } else if let Some(item) = get("datacenters") {
-        name_by_datacenters(&item, setup, later)?;
+        name_by_datacenters(&item, setup, changes)?;
     } else {
-        name_by_tokens(placed, setup, later)?;
+        name_by_tokens(placed, setup, &changes.joiners)?;
     }
-    joiners(later, setup)?;
+    joiners(&changes.joiners, setup)?;
     if let Some(item) = get("racks") {
         setup.zones = racks(&item, setup)?;
     }
@@ -60,21 +61,28 @@ fn name_by_tokens(placed: &[(usize, Item<'_>)], setup: &mut Setup, later: &[Item
 }
 
 /// Without `nodes`, the initial members are the nodes of the datacenters that no step adds later.
-fn name_by_datacenters(item: &Item<'_>, setup: &mut Setup, later: &[Item<'_>]) -> Read<()> {
-    let later = later.iter().map(|item| item.node_name("a node's name")).collect::<Read<Vec<&str>>>()?;
+fn name_by_datacenters(item: &Item<'_>, setup: &mut Setup, changes: &MemberChanges<'_>) -> Read<()> {
+    // A rank such as `cart#1` may stand for any node.
+    let may_leave = |name: &str| {
+        let mut leavers = changes.leavers.iter().filter_map(|item| item.node_name("").ok());
+        leavers.any(|leaver| leaver == name || leaver.contains('#'))
+    };
+    let later =
+        changes.joiners.iter().map(|item| item.node_name("a node's name")).collect::<Read<Vec<&str>>>()?;
     let later: BTreeSet<&str> = ringside_core::order::inserted(later);
     let (mut founders, mut defaults, mut others) = (Vec::new(), 0, false);
     for (_, datacenter) in item.entries(DATACENTERS)? {
         for element in datacenter.list(NODES)? {
             let name = element.node_name("a node's name")?;
-            defaults += usize::from(setup.node(name).is_some());
+            let is_newcomer = later.contains(name) && !may_leave(name);
+            defaults += usize::from(setup.node(name).is_some() && !is_newcomer);
             if !later.contains(name) {
                 others |= setup.node(name).is_none();
                 founders.push(element);
             }
         }
     }
-    // If the datacenters list exactly the default nodes, the nodes keep their default order, since a run depends on that order.
+    // If the datacenters begin with exactly the default nodes, the nodes keep their default order, since a run depends on that order.
     if others || defaults < setup.names.len() && !founders.is_empty() {
         setup.names = distinct_names(item, founders)?;
     }

@@ -132,6 +132,8 @@ export class Cluster {
   back(n?: number, unit?: StepUnit): void;
   /** Goes to a time, to the end of the story, or to an event by its number. */
   seek(when: Duration | "end" | number): void;
+  /** Repeats the story with these choices and the earlier ones. */
+  choose(choices: Choices): void;
   op(id: string): Operation;
   /** The requests that have started by now. */
   ops(): Operation[];

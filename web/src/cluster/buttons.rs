@@ -27,7 +27,7 @@ impl Cluster {
         }
         let room = self.laid_out(room);
         let (size, fit) = self.placement(StageView::DATACENTERS, room, view);
-        let buttons: String = self.scene(|scene| {
+        let buttons: String = self.placed_scene(StageView::DATACENTERS, room, view, |scene| {
             let view = scene.view();
             let has_nodes = !without_nodes && !StageView::DATACENTERS.discs(scene, size).is_empty();
             let floor = has_nodes.then(|| Floor::new(view, StageView::DATACENTERS.inner(scene, size)));

@@ -47,7 +47,7 @@ impl Cluster {
         }
         let (size, fit) = self.placement(shown, room, asked);
         let has_discs = !is_compared && (shown.board(room).is_some() || chosen.is_some());
-        Ok(self.scene(|scene| {
+        Ok(self.placed_scene(shown, room, asked, |scene| {
             let view = scene.view();
             let discs =
                 if has_discs && shown.empty(scene).is_none() { shown.discs(scene, size) } else { Vec::new() };

@@ -68,7 +68,7 @@ impl Cluster {
         }
     }
 
-    /// The picture as an SVG element of size `room`, which replaces the static figure. `both` is the ring above the space-time diagram.
+    /// The picture as an SVG element of size `room`, which replaces the static figure. `both` is the ring above the sequence diagram.
     /// Without a view name, the picture follows the narration.
     ///
     /// # Errors
@@ -100,9 +100,7 @@ impl Cluster {
         let (title, class) = (svg::escape(&plain(title)), shown.class());
         let described = svg::escape(
             &lines
-                .unwrap_or_else(|| {
-                    self.scene(|scene| shown.describe(&self.panes(room, view)[0].presented(scene, shown)))
-                })
+                .unwrap_or_else(|| self.placed_scene(shown, room, view, |scene| shown.describe(scene)))
                 .join(" "),
         );
         Ok(format!(

@@ -230,6 +230,17 @@ impl Cluster {
         )
     }
 
+    /// The scene as [`Cluster::picture`] lays it out in a room. A picture that has grown arranges it in another way than others.
+    pub(super) fn placed_scene<T>(
+        &self,
+        shown: StageView,
+        room: Size,
+        view: Option<&str>,
+        look: impl FnOnce(&Scene<'_>) -> T,
+    ) -> T {
+        self.scene(|scene| look(&self.panes(room, view)[0].presented(scene, shown)))
+    }
+
     /// What the picture of this moment lacks in this room, as phrases: the requests or the timeline that it leaves out, and the
     /// texts that it cuts.
     ///

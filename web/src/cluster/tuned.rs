@@ -166,7 +166,8 @@ impl Cluster {
         let movable: Vec<Movable> = tuning.movable().into_iter().map(|(what, _)| what).collect();
         let shown = self.shown(view).ok().filter(|_| !movable.is_empty())?;
         let (size, fit) = self.placement(shown, room, view);
-        let grips = self.scene(|scene| Grips::among(scene, shown, size, &movable))?;
+        let grips =
+            self.placed_scene(shown, room, view, |scene| Grips::among(scene, shown, size, &movable))?;
         (!grips.all().is_empty()).then_some((grips, fit))
     }
 }

@@ -43,7 +43,7 @@ fn delete() -> Vec<Key> {
         "context",
         OP,
         "\"none\"",
-        "For a put or a delete: the `id` of the request whose result it has seen. With `\"none\"`, it has seen nothing, and replaces nothing.",
+        "For a put or a delete: the `id` of the request whose result it has seen. With `\"none\"`, it has seen nothing, so under version vectors it replaces nothing.",
     );
     let level = Key::new("w", WRITES, "\"quorum\"", "How many acks this put or delete waits for.");
     let level = level.or("that of the cluster").see("model.md#levels");
@@ -92,7 +92,7 @@ pub fn node_faults() -> Vec<Key> {
             "slow",
             Shape::Table(slow),
             "{ node = \"A\", factor = 10 }",
-            "Multiplies the delay of its messages in both directions, up to an hour. `factor = 1` ends that.",
+            "Multiplies the delay of its messages in both directions, by a whole number. `factor = 1` ends that.",
         ),
         Key::new(
             "skew",
@@ -327,6 +327,7 @@ pub fn workload() -> Vec<Key> {
     let count = |most: u32| Shape::Number(1, most.into());
     vec![
         Key::new("clients", count(Workload::MAX_CLIENTS), "4", "How many clients take turns, up to 10,000.")
+            .see("model.md#client-routing")
             .or("1"),
         Key::new(
             "rate",

@@ -143,6 +143,19 @@ fn copies_are_those_of_each_datacenter_or_shared() {
 }
 
 #[test]
+fn a_node_joins_later_even_if_the_datacenters_have_the_default_names() {
+    let joiners = |steps: &str| {
+        let cluster = "cluster.datacenters = { east = ['A', 'B', 'C'], west = ['D', 'E'] }";
+        let scenario = Scenario::parse(&format!("ringside = 2\n{cluster}\nstep = [{steps}]")).unwrap();
+        assert_eq!(Scenario::parse(&scenario.to_toml()).as_ref(), Ok(&scenario));
+        scenario.setup.joiners
+    };
+    assert_eq!(joiners("{ join = 'E' }"), 1);
+    assert_eq!(joiners("{ crash = 'D' }, { replace = { dead = 'D', new = 'E' } }"), 1);
+    assert_eq!(joiners("{ leave = 'E' }, { join = 'E' }"), 0);
+}
+
+#[test]
 fn a_file_with_datacenters_is_written_as_it_was_read() {
     let steps = "\n[[step]]\nat = \"1ms\"\nput = { key = \"cart\", value = \"milk\", via = \"w2\", w = \"any\" }\n\n\
                  [[step]]\nat = \"2ms\"\nget = { key = \"cart\", via = \"e1\", r = 5 }\n";

@@ -49,7 +49,7 @@ fn an_operators_spelling_means_the_same_as_ours() {
 
 #[test]
 fn datacenters_name_the_nodes_unless_those_are_the_default_ones() {
-    let setup = cluster("centres = { x = ['E', 'A', 'F'], y = ['D', 'C', 'B'] }\n[[step]]\nat = '1s'\njoin = 'A'\n[[step]]\nat = '2s'\njoin = 'F'").setup;
+    let setup = cluster("centres = { x = ['E', 'A', 'F'], y = ['D', 'C', 'B'] }\n[[step]]\nleave = 'A'\n[[step]]\njoin = 'A'\n[[step]]\njoin = 'F'").setup;
     assert_eq!((setup.names.concat(), setup.joiners), ("ABCDEF".to_owned(), 1));
     let setup = cluster("centres = { x = ['r', 'q', 'p'] }\n[[step]]\nat = '1s'\njoin = 'q'").setup;
     assert_eq!((setup.names.concat(), setup.joiners), ("rpq".to_owned(), 1));

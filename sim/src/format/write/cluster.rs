@@ -34,9 +34,10 @@ fn write(file: &ScenarioFile, mut fields: Fields) -> Fields {
     let usual = Setup::default();
     // Nodes that join later are named in the steps in which they join.
     let names = &names[..names.len().saturating_sub(*joiners as usize)];
-    // If tokens are placed, `nodes` is written even for the default names: otherwise only the nodes with tokens would be read
-    // back as members.
-    fields.add_unless(*names == usual.names && options.tokens().next().is_none(), "nodes", || nodes(names));
+    // With placed tokens or datacenters, `nodes` is written even for the default names: otherwise the members would be inferred
+    // from those.
+    let is_implied = *names == usual.names && options.tokens().next().is_none() && centres.is_empty();
+    fields.add_unless(is_implied, "nodes", || nodes(names));
     match ring::vnodes(options) {
         Some(counts) => fields.add("vnodes", counts),
         None => fields.add_unless(*vnodes == usual.vnodes, "vnodes", || vnodes.to_string()),

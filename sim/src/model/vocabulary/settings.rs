@@ -71,7 +71,7 @@ settings! {
         }
         // With a sloppy quorum, hinted handoff is on whichever value is set. The page then shows the first offered value, “on”.
         hinted_handoff: bool {
-            about: "Whether fallbacks keep writes for replicas that are not up.",
+            about: "Whether fallbacks keep writes for replicas that are not up. `false` needs a strict quorum.",
             see: "model.md#hinted-handoff",
             form: SWITCH,
             label: "Hinted handoff",

@@ -224,6 +224,33 @@ fn the_buttons_of_nodes_lie_on_the_discs_of_the_svg_in_any_room() {
 }
 
 #[test]
+fn buttons_and_grips_lie_on_the_discs_of_a_picture_that_has_grown() {
+    let mut grown = 0;
+    for width in (300..480).step_by(12) {
+        let mut cluster = figure("down,tokens");
+        let width = f64::from(width);
+        let usual = Size { width: width - 28.0, height: width };
+        let Some(height) = cluster.choose_height(usual, width, None).unwrap() else { continue };
+        grown += 1;
+        let room = Size { width, height };
+        let svg = cluster.picture(room, None, ringside_scene::Palette::default()).unwrap();
+        let number = |markup: &str, name: &str| attribute(markup, name).parse::<f64>().unwrap();
+        let centre = |circle: &str| [number(circle, "cx"), number(circle, "cy") + number(&svg, "y")];
+        let circles: Vec<[f64; 2]> = svg.split("<circle").skip(1).map(centre).collect();
+        let grips = cluster.tuned(room, None).unwrap()["positions"].as_array().unwrap().clone();
+        let controls = [cluster.nodes(room, None).unwrap(), grips].concat();
+        assert_eq!(controls.len(), 10);
+        for control in controls {
+            let is_near = |at: &[f64; 2]| {
+                (0..2).all(|axis| (control["disc"][axis].as_f64().unwrap() - at[axis]).abs() < 1.0)
+            };
+            assert!(circles.iter().any(is_near), "in {room:?}: {control}");
+        }
+    }
+    assert!(grown > 5, "{grown}");
+}
+
+#[test]
 fn a_slider_that_drops_a_scripts_actions_warns_once() {
     let mut cluster = Cluster::open("#s=sandbox", None).unwrap();
     cluster.tune("r").unwrap();
