@@ -69,12 +69,11 @@ fn linked(key: &Key, text: &str) -> String {
 
 /// A key with its example. Some keys that hold tables have none.
 fn written(key: &Key) -> String {
-    let name = key.name;
-    match key.shape {
-        Shape::List(Shape::Table(_)) | Shape::Table(_) if ["", "[]"].contains(&key.example) => {
-            name.to_owned()
-        }
-        _ => format!("{name} = {}", key.example),
+    let holds_tables = matches!(key.shape, Shape::List(Shape::Table(_)) | Shape::Table(_));
+    if holds_tables && ["", "[]"].contains(&key.example) {
+        key.name.to_owned()
+    } else {
+        format!("{} = {}", key.name, key.example)
     }
 }
 

@@ -44,6 +44,11 @@ const VALUES: Shape = Shape::List(&CONTENT);
 /// The keys of a file.
 #[must_use]
 pub fn file() -> Vec<Key> {
+    [plain_keys(), tables()].concat()
+}
+
+/// The keys of a file that stand above its first table.
+fn plain_keys() -> Vec<Key> {
     vec![
         Key::new("ringside", Shape::Number(1, 2), "2", "The version of the format. It is required.")
             .see("#formats"),
@@ -76,6 +81,12 @@ pub fn file() -> Vec<Key> {
         )
         .or("0")
         .see("#preloaded-data"),
+    ]
+}
+
+/// The tables of a file.
+fn tables() -> Vec<Key> {
+    vec![
         Key::new("cluster", Shape::Table(cluster), "{ nodes = 5 }", "The nodes and their settings.")
             .see("#cluster"),
         Key::new("ring", Shape::Table(ring), "{ size = 100 }", "Your own positions for tokens and keys.")
