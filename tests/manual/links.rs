@@ -51,7 +51,8 @@ fn every_redirect_leads_to_a_page_or_a_section() {
     assert!(redirects.len() > 50);
     for (old, new) in redirects {
         let page = dist().join(format!("manual{}", old.split('#').next().unwrap()));
-        assert!(leads_somewhere(&page, new.as_str().unwrap()), "{old} leads to {new}");
+        let new = new.as_str().unwrap();
+        assert!(leads_somewhere(&page, new), "{old} leads to {new}");
     }
 }
 
