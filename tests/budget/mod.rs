@@ -51,7 +51,7 @@ fn the_editor_and_its_exports_are_within_their_budget() {
     page.wait_until("CodeMirror is there", "document.querySelector('.source')?.shadowRoot");
     for format in ["GIF", "HTML file"] {
         page.button("Examples").click();
-        page.button("A node joins a placed ring").click();
+        page.button("A node joins").click();
         page.button("Export").click();
         page.button(format).click();
         page.button("Save").click();

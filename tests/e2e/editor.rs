@@ -213,8 +213,9 @@ fn typed_text_survives_a_reload_and_whatever_replaces_it() {
 fn keys_are_completed_from_the_schema_and_a_phone_has_two_tabs() {
     let visit = Visit::to("#editor");
     let page = &visit.page;
-    page.resize_to(PHONE);
     paste(page, OWN);
+    wait_caption(page, "The put succeeded.");
+    page.resize_to(PHONE);
     page.press("[[step]]\nresta");
     page.get("listbox", "Completions").wait_text("restart");
     page.tab("Picture").click();

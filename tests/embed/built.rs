@@ -221,6 +221,6 @@ fn a_tag_gets_the_still_of_its_attributes_on_a_board_as_wide_as_its_player() {
     host.wait_figures(5);
     host.settle();
     let boards =
-        "[...players].map((_, of) => part(of, 'still .spacetime').closest('svg').viewBox.baseVal.width)";
+        "[...players].map((_, of) => part(of, 'still .sequence').closest('svg').viewBox.baseVal.width)";
     assert_eq!(host.value(boards), json!([648, 648, 648, 648, 648]));
 }
