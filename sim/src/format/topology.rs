@@ -82,7 +82,7 @@ fn name_by_datacenters(item: &Item<'_>, setup: &mut Setup, changes: &MemberChang
             }
         }
     }
-    // If the datacenters begin with exactly the default nodes, the nodes keep their default order, since a run depends on that order.
+    // If the initial members are exactly the default nodes, they keep their default order, since a run depends on that order.
     if others || defaults < setup.names.len() && !founders.is_empty() {
         setup.names = distinct_names(item, founders)?;
     }

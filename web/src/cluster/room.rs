@@ -230,7 +230,7 @@ impl Cluster {
         )
     }
 
-    /// The scene as [`Cluster::picture`] lays it out in a room. A picture that has grown arranges it in another way than others.
+    /// The scene as [`Cluster::picture`] lays it out in a room. Whatever overlays that picture must use this scene too.
     pub(super) fn placed_scene<T>(
         &self,
         shown: StageView,
