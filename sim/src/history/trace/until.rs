@@ -62,6 +62,7 @@ impl Op {
         let changes = [
             self.end.as_ref().map(|end| end.position),
             self.hinted.last().map(|(_, at)| *at),
+            self.unhinted.last().map(|(_, at)| *at),
             self.coordinator.map(|(_, at)| at),
             self.dot.map(|(_, at)| at),
         ];
@@ -73,6 +74,7 @@ impl Op {
         self.end.take_if(|end| end.position > position);
         self.sent.truncate(self.sent.partition_point(|id| (id.0 as usize) < sent));
         self.hinted = self.hinted.iter().copied().filter(|(_, at)| *at <= position).collect();
+        self.unhinted = self.unhinted.iter().copied().filter(|(_, at)| *at <= position).collect();
         // `own` is recorded together with `coordinator`, and `write` and `stamp` together with `dot`.
         if self.coordinator.take_if(|(_, at)| *at > position).is_some() {
             self.own = None;

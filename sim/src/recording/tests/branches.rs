@@ -164,3 +164,15 @@ fn a_further_machine_keeps_the_checkpoints_and_the_records() {
     assert!(std::ptr::eq(grown.trace().event(1).unwrap(), run.trace().event(1).unwrap()));
     assert_eq!(grown.snapshot(1).nodes.len(), 6);
 }
+
+#[test]
+fn a_branch_forgets_the_hints_that_were_withheld_after_it() {
+    let file = "ringside = 2
+        cluster = { nodes = 3, preset = 'cassandra', gossip = 'off', hint_window = '1s' }
+        step = [{ crash = 'C' }, { put = { key = 'k', value = 'a', via = 'A' } },
+          { at = '20s', put = { id = 'late', key = 'k', value = 'b', via = 'A' } }]";
+    let mut run = Recording::open(ScenarioFile::parse(file).unwrap(), Vec::new());
+    run.run_to_end();
+    let [(_, withheld)] = *run.trace().op_named("late").unwrap().unhinted else { panic!("C got a hint") };
+    assert_eq!(*run.trace().until(withheld - 1).op_named("late").unwrap().unhinted, []);
+}
