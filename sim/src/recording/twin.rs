@@ -1,5 +1,5 @@
 //! Repeats a run's steps under other settings, or on another ring. A step that followed a request still follows it, after the
-//! same pause, however long that request takes.
+//! same pause, however long that request takes. A fault with a time of its own does not wait: it may hit a slower request.
 //!
 //! Comparisons, challenges, a figure's choices and dragged rings all repeat their stories here.
 
@@ -157,17 +157,20 @@ impl Recording {
         Ok(twin.run)
     }
 
-    /// Whether a rerun of the action at `position` waits for the requests that had ended before it. During a workload, a step with a
-    /// time of its own does not, and neither does a manual fault.
+    /// Whether a rerun of the action at `position` waits for the requests that had ended before it. A fault with a time of its own
+    /// never does. During a workload, no step with a time does, and neither does a manual fault.
     fn awaits_requests(&self, position: u64) -> bool {
         let Some(Event { what: What::Act { step, act, .. }, .. }) = self.trace.event(position) else {
             return true;
         };
-        let follows = match step.and_then(|step| self.scenario().steps.get(step as usize)) {
-            Some(step) => !matches!(step.when, When::At(_)),
-            None => matches!(**act, Act::Operation(_)),
-        };
-        follows || !self.is_under_load(position - 1)
+        let is_idle = || !self.is_under_load(position - 1);
+        match step.and_then(|step| self.scenario().steps.get(step as usize)) {
+            Some(step) if matches!(step.when, When::At(_)) => {
+                matches!(**act, Act::Operation(_) | Act::Workload(_) | Act::Note) && is_idle()
+            }
+            Some(_) => true,
+            None => matches!(**act, Act::Operation(_)) || is_idle(),
+        }
     }
 
     /// The request that an action sends.

@@ -52,7 +52,7 @@ impl World {
     }
 
     /// Whether a second pass is about to begin.
-    pub(super) fn has_second_pass_due(&self) -> bool {
+    pub(crate) fn has_second_pass_due(&self) -> bool {
         self.queue.iter().any(|due| matches!(due, Due::SecondPass(_)))
     }
 

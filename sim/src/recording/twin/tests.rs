@@ -1,6 +1,7 @@
 use super::*;
 use crate::format::builtin::builtins;
 use crate::history::trace::OpEnd;
+use crate::model::references::OpOutcome;
 use crate::model::scenario::ScenarioFile;
 use ringside_core::Span;
 
@@ -46,6 +47,20 @@ fn a_step_that_followed_a_request_still_follows_it() {
 }
 
 #[test]
+fn a_fault_with_a_time_hits_a_request_that_has_become_slower() {
+    let outcome = |when: &str| {
+        let file = format!(
+            "ringside = 2\ncluster = {{ nodes = 3, quorum = 'strict', w = 1 }}\nnetwork.delay = '10ms'
+            step = [{{ at = '0ms', put = {{ id = 'w', key = 'k', value = 'v', via = 'A' }} }},
+              {{ {when}crash = 'B' }}, {{ {when}crash = 'C' }}]"
+        );
+        let (_, twin) = twin_of(&file, "w=2").unwrap();
+        twin.run().trace().op_named("w").unwrap().end.as_ref().unwrap().outcome
+    };
+    assert_eq!([outcome("at = '5ms', "), outcome("")], [OpOutcome::Unknown, OpOutcome::Ok]);
+}
+
+#[test]
 fn a_step_that_followed_a_repair_still_follows_it_if_the_repair_takes_longer() {
     let file = "ringside = 2
         cluster = { nodes = 3, gossip = 'off', anti_entropy = 'off', quorum = 'strict' }
@@ -54,6 +69,15 @@ fn a_step_that_followed_a_repair_still_follows_it_if_the_repair_takes_longer() {
     let (_, twin) = twin_of(file, "hinted_handoff=false").unwrap();
     let get = twin.run().trace().op_named("r").unwrap();
     assert_eq!(get.end.as_ref().unwrap().returned.as_ref().unwrap().values().count(), 1);
+}
+
+#[test]
+fn a_step_that_followed_a_repair_waits_for_its_second_pass() {
+    let file = "ringside = 2\ncluster = { preset = 'cassandra', nodes = 3, r = 1, w = 1 }
+        step = [{ crash = 'A' }, { crash = 'B' }, { put = { key = 'k', value = 'v', via = 'C' } }, { restart = 'A' }, { restart = 'B' },
+          { plus = '20s', repair = 'A' }, { get = { id = 'r', key = 'k', via = 'B' } }]";
+    let (_, twin) = twin_of(file, "hinted_handoff=false").unwrap();
+    assert!(!twin.run().is_stale(twin.run().trace().op_named("r").unwrap()));
 }
 
 #[test]

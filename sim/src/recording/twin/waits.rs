@@ -37,7 +37,10 @@ impl Twin {
         }
         let Some(ended) = original.exchanges_end(repair..position) else { return Ok(()) };
         let limit = self.run.len() + PATIENCE;
-        self.run_while(|run| run.exchanges_end(own..run.len() + 1).is_none() && run.len() < limit).await?;
+        let goes_on = |run: &Recording| {
+            run.exchanges_end(own..run.len() + 1).is_none() || run.head.has_second_pass_due()
+        };
+        self.run_while(|run| goes_on(run) && run.len() < limit).await?;
         if let Some(here) =
             self.run.exchanges_end(own..self.run.len() + 1).filter(|here| *here > self.time_by_anchor(ended))
         {
