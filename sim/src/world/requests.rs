@@ -38,7 +38,7 @@ impl World {
     pub(super) fn invoke(&mut self, operation: &Arc<Operation>, origin: Origin, draft: &mut Draft<'_>) {
         let (id, ask) = self.begin_request(operation, origin, draft);
         if ask.is_write() && origin != Origin::Preloaded && self.scenario.setup.clients_stamp_writes() {
-            self.stamp_at_client(id, operation.via);
+            self.stamp_at_client(id, operation.via, &operation.key);
         }
         let host = Arc::make_mut(&mut self.hosts[operation.via.index()]);
         if host.node.is_some() {
