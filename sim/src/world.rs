@@ -66,7 +66,7 @@ use stamps::ClientStamps;
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::Hasher;
 use std::sync::Arc;
-use untimed::Rest;
+pub(crate) use untimed::Rest;
 
 /// The state of a simulated cluster, with its network and clients, at one moment.
 #[derive(Clone, Debug)]

@@ -161,6 +161,29 @@ fn only_shares_that_hold_for_any_tokens_are_unmarked() {
         rows([1; 6]).replace("UN n3", "Datacenter: y\nUN n3")
     );
     assert_eq!(is_estimate(&stdout(&["import", "-"], &simple)), [true, true]);
+    // Release 0.1 divided them among the datacenters.
+    let divided = stdout(
+        &["import", "-"],
+        &simple.replace("SimpleStrategy", "NetworkTopologyStrategy").replace("': 2", "': 1"),
+    );
+    let sentence = "Replicas are divided among the datacenters; SimpleStrategy may put all into one.";
+    assert_eq!(is_estimate(&divided), [false, true]);
+    assert_eq!(
+        is_estimate(&divided.replace("The cluster holds", &format!("{sentence}\nThe cluster holds"))),
+        [true, true]
+    );
+}
+
+#[test]
+fn ring_counts_the_crashes_during_a_leave_that_the_first_request_waits_for() {
+    let file = |at: &str| {
+        format!(
+            "ringside = 2\ncluster.quorum = 'strict'\nnetwork.delay = '20ms'
+            step = [{{ leave = 'E' }}, {{ get = {{ key = 'k' }} }}, {{ at = '{at}', crash = 'A' }}, {{ at = '{at}', crash = 'B' }}]"
+        )
+    };
+    assert!(percent_now(&ring(&file("50ms")), "quorum") < 100.0);
+    assert!(stdout(&["ring", "-"], &file("10m")).contains("(crash A, at 10 min)"));
 }
 
 #[test]

@@ -3,12 +3,11 @@
 use super::keyspace::Replication;
 use super::status::{Row, WHOLE, at_line};
 use super::{Group, groups};
-use crate::model::assumed::{DIVIDED_REPLICAS, sentence};
+use crate::model::assumed::sentence;
 use crate::support::spelling::ScenarioError;
 use crate::support::spelling::read::Read;
 use crate::support::spelling::text::{listed, quoted};
 use ringside_core::Config;
-use ringside_core::ring::Centre;
 
 /// The datacenter name that nodetool prints for a node whose datacenter is unknown.
 const PLACEHOLDER: &str = "UNKNOWN_DC";
@@ -185,14 +184,10 @@ fn of_replication(
         return Err(ScenarioError { place: given.place, message });
     }
     let (others, factor) = (given.others.unwrap_or(0), |copies| Factor { copies, assumed: given.assumed });
-    if !given.simple {
-        return Ok(names().map(|name| factor(given.of(name).unwrap_or(others))).collect());
+    if given.simple {
+        assumptions.push("SimpleStrategy ignores racks, so they are left out.".to_owned());
     }
-    assumptions.push("SimpleStrategy ignores racks, so they are left out.".to_owned());
-    if datacenters.len() > 1 {
-        assumptions.push(DIVIDED_REPLICAS.to_owned());
-    }
-    Ok(Centre::share(others, names().map(|_| Vec::new())).iter().map(|share| factor(share.copies)).collect())
+    Ok(names().map(|name| factor(given.of(name).unwrap_or(others))).collect())
 }
 
 fn count(items: usize) -> u32 {

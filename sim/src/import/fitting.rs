@@ -54,7 +54,7 @@ impl<'a> Datacenter<'a> {
                 wanted: row.owns.map(|owns| f64::from(owns) / f64::from(WHOLE)),
             })
         };
-        let rows = ownership::alternating(std::slice::from_ref(group));
+        let rows = ownership::alternating(group);
         let nodes = rows.into_iter().map(node).collect::<Option<_>>()?;
         (copies > 0).then_some(Self { name: group.name, copies, rules: setup.config.rules, nodes })
     }

@@ -39,6 +39,8 @@ use tables::Tables;
 
 /// The beginning of the settings in an imported file.
 const CLUSTER: &str = "\n[cluster]\npreset = \"cassandra\"\n";
+/// The name of the datacenter that stands for all of them.
+const MERGED: &str = "cluster";
 
 /// An imported cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -91,10 +93,13 @@ impl Import {
             replication.map_or_else(|| keyspace::find(&input, &mut assumptions), |given| Ok(Some(given)))?;
         factors::refuse_merged_datacenters(&all, replication.as_ref())?;
         let replication = replication.or_else(|| factors::across_datacenters(&all, &mut assumptions));
+        let simple = replication.as_ref().is_some_and(|replication| replication.simple);
+        if simple {
+            merge_datacenters(&mut all, &mut assumptions);
+        }
         let rows = members(&all, replication.as_ref(), &mut assumptions)?;
         let datacenters = groups(rows.iter().copied(), |row| &row.datacenter);
         let factors = factors::factors(replication.as_ref(), &all, &datacenters, &mut assumptions)?;
-        let simple = replication.is_some_and(|replication| replication.simple);
         let tables = Tables::new(&rows, &datacenters, &factors, simple, &mut assumptions);
         let findings = Findings::of(&all, &datacenters, &factors);
         let placed = Cluster { tables: &tables, rows: &rows, datacenters: &datacenters }.place()?;
@@ -154,6 +159,16 @@ fn shorten_names(rows: &mut [Row], assumptions: &mut Vec<String>) -> Read<()> {
         row.address = name;
     }
     Ok(())
+}
+
+/// Puts all nodes into one datacenter, for a keyspace that ignores datacenters. Otherwise each would be sure of some replicas.
+fn merge_datacenters(rows: &mut [Row], assumptions: &mut Vec<String>) {
+    if rows.iter().any(|row| row.datacenter != rows[0].datacenter) {
+        assumptions.push(format!(
+            "SimpleStrategy ignores datacenters, so all nodes are in one, {MERGED}, without the delay between them."
+        ));
+        rows.iter_mut().for_each(|row| MERGED.clone_into(&mut row.datacenter));
+    }
 }
 
 /// The nodes that can be replicas of the keyspace now.

@@ -29,22 +29,19 @@ impl Ownership {
     }
 }
 
-/// Orders the nodes so that racks and datacenters alternate. Evenly spaced tokens go to the nodes in turn, so this order balances
+/// Orders a datacenter's nodes so that racks alternate. Evenly spaced tokens go to the nodes in turn, so this order balances
 /// ownership.
 ///
 /// Only neighbours in this order share keys, whereas with real vnodes almost any two nodes do. So the nodes that are down come
 /// first, next to each other, where they take out the most replicas of the same keys.
-pub(super) fn alternating<'r>(datacenters: &[Group<'r>]) -> Vec<&'r Row> {
-    let by_rack = |datacenter: &Group<'r>| {
-        let those = |up| datacenter.rows.iter().copied().filter(move |row| row.is_up() == up);
-        // Larger racks come first, so that the nodes of smaller ones fall between theirs.
-        let mut racks: Vec<Group<'r>> = Vec::new();
-        for rack in groups(those(false).chain(those(true)), |row| &row.rack) {
-            racks.insert(racks.partition_point(|other| other.rows.len() >= rack.rows.len()), rack);
-        }
-        Group { name: datacenter.name, rows: interleaved(&racks) }
-    };
-    interleaved(&datacenters.iter().map(by_rack).collect::<Vec<_>>())
+pub(super) fn alternating<'r>(datacenter: &Group<'r>) -> Vec<&'r Row> {
+    let those = |up| datacenter.rows.iter().copied().filter(move |row| row.is_up() == up);
+    // Larger racks come first, so that the nodes of smaller ones fall between theirs.
+    let mut racks: Vec<Group<'r>> = Vec::new();
+    for rack in groups(those(false).chain(those(true)), |row| &row.rack) {
+        racks.insert(racks.partition_point(|other| other.rows.len() >= rack.rows.len()), rack);
+    }
+    interleaved(&racks)
 }
 
 /// Spreads the rows of each group evenly over one list.

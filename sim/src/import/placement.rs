@@ -9,7 +9,7 @@ use crate::model::scenario::{Scenario, ScenarioFile};
 use crate::model::setup::Setup;
 use crate::support::plural;
 use crate::support::spelling::read::Read;
-use crate::support::spelling::write::{Fields, key, list, quoted};
+use crate::support::spelling::write::{Fields, key, list};
 use ringside_core::Ring;
 use ringside_core::order::by_number;
 use ringside_core::ring::RingOptions;
@@ -78,44 +78,25 @@ impl Cluster<'_> {
     pub(super) fn place(&self) -> Read<Placed> {
         let tables = format!("{CLUSTER}{}", self.tables.toml(self.rows));
         let random = Placed::new(tables, Positions::Random.sentence(""), self.rows)?;
-        let even = self.even(&random)?;
-        let best = if random.error.is_none_or(|error| error == 0) {
-            None
+        if random.error.is_none_or(|error| error == 0) {
+            Ok(random)
         } else if self.tables.has_vnodes() {
-            Some(self.fitted(&random)?)
+            self.fitted(&random)
         } else {
-            self.spaced(even.as_ref().unwrap_or(&random))?
-        };
-        Ok(best.or(even).unwrap_or(random))
+            self.spaced(random)
+        }
     }
 
-    /// Tokens that are evenly spaced around the whole ring, if those fit the `Owns` column much better than `random` ones.
-    fn even(&self, random: &Placed) -> Read<Option<Placed>> {
-        // Even spacing gives every node the same number of tokens.
-        let is_uniform = random.file.ring_options().vnodes().next().is_none();
-        let Some(error) = random.error.filter(|error| *error > CLOSE && is_uniform) else { return Ok(None) };
-        let nodes =
-            list(ownership::alternating(self.datacenters).into_iter().map(|row| quoted(&row.address)));
-        let even = Placed::new(
-            format!("{CLUSTER}nodes = {nodes}\npartitioning = \"even\"\n{}", self.tables.toml(self.rows)),
-            Positions::Even.sentence(
-                ", so only neighbours share keys, and a join or leave moves more data than in Cassandra",
-            ),
-            self.rows,
-        )?;
-        Ok(Some(even).filter(|even| even.error <= Some(CLOSE.max(error / 2))))
-    }
-
-    /// One token for each node, evenly spaced within each datacenter. `None` if `so_far` is already close to the `Owns` column, or
-    /// if this placement fits no better.
-    fn spaced(&self, so_far: &Placed) -> Read<Option<Placed>> {
-        if so_far.error <= Some(CLOSE) {
-            return Ok(None);
+    /// One token for each node, evenly spaced within each datacenter. The `random` tokens stay if they are already close to the
+    /// `Owns` column, or if these fit no better.
+    fn spaced(&self, random: Placed) -> Read<Placed> {
+        if random.error <= Some(CLOSE) {
+            return Ok(random);
         }
         let stride = self.datacenters.len();
         let mut tokens = Fields::default();
         for (offset, datacenter) in self.datacenters.iter().enumerate() {
-            let nodes = ownership::alternating(std::slice::from_ref(datacenter));
+            let nodes = ownership::alternating(datacenter);
             for (turn, row) in nodes.iter().enumerate() {
                 // Each datacenter's positions have a different remainder modulo `stride`, so no two tokens collide.
                 let at = turn * (POSITIONS / stride) / nodes.len() * stride + offset;
@@ -127,7 +108,7 @@ impl Cluster<'_> {
             Positions::Even.sentence(" in each datacenter, so only neighbours share keys"),
             self.rows,
         )?;
-        Ok(Some(spaced).filter(|spaced| spaced.error < so_far.error))
+        Ok(if spaced.error < random.error { spaced } else { random })
     }
 
     /// Fitted tokens for as many datacenters as `[ring]` has room for, and the best salt for the others.

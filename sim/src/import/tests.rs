@@ -400,3 +400,16 @@ fn a_note_after_one_row_makes_no_further_rack() {
     let assumed = read_rows("UN db1 4 KiB 16 ?  0a0a0a0a-01  East 2\nUN db2 4 KiB 16 ?  East").assumptions;
     assert!(assumed.iter().any(|line| line.ends_with("taken for a note: db1.")), "{assumed:?}");
 }
+
+#[test]
+fn a_join_leaves_evenly_spaced_tokens_where_they_are() {
+    let import = read(&east(EFFECTIVE, &["UN 1 50.0% r1"; 6]));
+    assert!(import.assumptions[0].contains("evenly spaced"), "{:?}", import.assumptions);
+    let listed = import.toml.replacen("east = [", "east = ['new', ", 1);
+    let file = crate::ScenarioFile::parse(&format!("{listed}\n[[step]]\njoin = 'new'")).unwrap();
+    let mut run = Recording::open(file, Vec::new());
+    run.run_to_end();
+    let [before, after] = [0, run.len()].map(|position| run.snapshot(position).plan.ring().tokens().to_vec());
+    assert_eq!(after.len(), 7);
+    assert!(before.iter().all(|token| after.contains(token)));
+}

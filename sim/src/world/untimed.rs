@@ -7,7 +7,7 @@ use ringside_core::{Kind, Message, Node, NodeId, RequestId};
 
 /// The effects of a step that must finish before the untimed step after it runs.
 #[derive(Clone, Copy, Debug)]
-pub(super) enum Rest {
+pub(crate) enum Rest {
     Nothing,
     Request(RequestId),
     /// The exchanges that an operator asked for.
@@ -19,7 +19,7 @@ pub(super) enum Rest {
 }
 
 impl Rest {
-    pub(super) const fn of(act: &Act, request: Option<RequestId>) -> Self {
+    pub(crate) const fn of(act: &Act, request: Option<RequestId>) -> Self {
         match (act, request) {
             (_, Some(request)) => Self::Request(request),
             (Act::Repair(_), _) => Self::Repair,

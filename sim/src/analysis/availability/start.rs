@@ -1,12 +1,16 @@
 //! The state from which the tables of a file start: that of its nodes at its first request.
 //!
-//! The order of the steps is read from the file, since a large cluster takes long to simulate up to a late request.
+//! Where it can be, the order of the steps is read from the file, since a large cluster takes long to simulate up to a late request.
 
 use crate::check::warnings::named_steps;
 use crate::history::snapshot::NodeState;
+use crate::history::trace::{Event, What};
 use crate::model::act::Act;
 use crate::model::scenario::{Scenario, ScenarioFile, Step, When};
+use crate::recording::Recording;
 use crate::support::lists::list;
+use crate::support::slices::EVENTS_PER_SLICE;
+use crate::world::Rest;
 use ringside_core::order::by_number;
 use ringside_core::{NodeId, Time};
 
@@ -18,8 +22,9 @@ pub(super) struct Start {
 }
 
 impl Start {
-    pub(super) fn of(Scenario { setup, steps, .. }: &Scenario) -> Self {
-        let before = before_first_request(steps);
+    pub(super) fn of(scenario: &Scenario) -> Self {
+        let Scenario { setup, steps, .. } = scenario;
+        let before = simulated_order(scenario).unwrap_or_else(|| before_first_request(steps));
         let mut states = vec![NodeState::Up; setup.names.len()];
         for index in &before {
             let is = |node: NodeId, state| states[node.index()] == state;
@@ -72,8 +77,30 @@ const fn is_request(act: &Act) -> bool {
     matches!(act, Act::Operation(_) | Act::Workload(_))
 }
 
+/// As [`before_first_request`], from a run; `None` unless a step that precedes a request in the file waits for a repair or a change of
+/// the membership, and a fault with a time could fall into that wait.
+fn simulated_order(scenario: &Scenario) -> Option<Vec<usize>> {
+    let steps = &scenario.steps;
+    let request = steps.iter().position(|step| is_request(&step.act))?;
+    let waits = |[step, next]: &[Step; 2]| {
+        next.when.pause().is_some() && matches!(Rest::of(&step.act, None), Rest::Repair | Rest::Change)
+    };
+    let waiting = steps[..=request].array_windows().position(waits)?;
+    let is_timed_fault = |(index, step): (usize, &Step)| {
+        matches!(step.when, When::At(_)) && index != waiting && !is_request(&step.act)
+    };
+    steps.iter().enumerate().any(is_timed_fault).then_some(())?;
+    let mut run = Recording::open(scenario.clone().into(), Vec::new());
+    let first_request = |run: &Recording| run.trace().requests().iter().next().map(|op| op.start);
+    while first_request(&run).is_none_or(|first| run.ended() <= first) && !run.run(EVENTS_PER_SLICE) {}
+    let acts =
+        run.trace().acts().take_while(|(_, event)| first_request(&run).is_none_or(|first| event.at <= first));
+    let step = |(_, event): (u64, &Event)| if let What::Act { step, .. } = event.what { step } else { None };
+    Some(acts.filter_map(step).map(|step| step as usize).collect())
+}
+
 /// The indices of the steps up to the time of the first request, in the order in which they happen. A step without a time is taken
-/// to follow the one before it after its pause, although a repair or a membership change would delay it.
+/// to follow the one before it after its pause.
 fn before_first_request(steps: &[Step]) -> Vec<usize> {
     let mut timed: Vec<(usize, Time)> = Vec::new();
     // The end of the previous step; `None` if it depends on a request.

@@ -7,6 +7,7 @@ use crate::model::assumed::assumed_replication;
 use crate::model::scenario::ScenarioFile;
 use crate::recording::Recording;
 use crate::share::link::FileLink;
+use ringside_core::Key;
 
 /// The factors, such as `3 1`, and then in parentheses those that were assumed.
 fn factors_of(file: &ScenarioFile) -> String {
@@ -25,7 +26,7 @@ fn replication_comes_from_the_option_the_keyspace_or_the_default() {
         (KEYSPACE.to_owned(), Some("2"), "2 2"),
         (KEYSPACE.to_owned(), Some("south=2"), "0 2"),
         (keyspace("a", "'replication_factor': 2, 'south': 1"), None, "2 1"),
-        (keyspace("a", "'class':'SimpleStrategy','replication_factor':3"), None, "2 1"),
+        (keyspace("a", "'class':'SimpleStrategy','replication_factor':3"), None, "3"),
         (keyspace("system_auth", "'north': 1") + &a, None, "2 0"),
         (a.clone() + &keyspace("b", "'north': 2"), None, "2 0"),
         (a + &b, None, "2 0 (2 in north, 0 in south)"),
@@ -37,6 +38,18 @@ fn replication_comes_from_the_option_the_keyspace_or_the_default() {
         let import = Import::read(text.as_bytes(), option.map(|text| text.parse().unwrap()));
         assert_eq!(factors_of(&import.unwrap().file), expected, "{statements} {option:?}");
     }
+}
+
+#[test]
+fn simple_strategy_may_put_all_replicas_into_one_datacenter() {
+    let simple = keyspace("shop", "'class': 'SimpleStrategy', 'replication_factor': 2");
+    let file = read(&format!("{STATUS}{simple}")).file;
+    let (setup, ring) = (file.setup(), file.ring());
+    let is_only_in_north = |key: usize| {
+        let replicas = ring.preference(&Key::new(&format!("key{key}")), 2);
+        replicas.iter().all(|node| setup.name(*node).starts_with("192."))
+    };
+    assert!((0..50).any(is_only_in_north));
 }
 
 #[test]
@@ -74,7 +87,7 @@ fn effective_ownership_gives_the_replication_factor() {
     let without_header = "UN a 1 GiB 8 50.0% 0a0a0a0a-01 r1\nUN b 1 GiB 8 50.0% 0a0a0a0a-02 r1";
     assert_eq!(factors_of(&read_rows(without_header).file), "1 (1 in datacenter1)");
     let simple = STATUS.replace("100.0%", "20.0%").replace("32      ? ", "32 20.0% ");
-    assert_eq!(factors_of(&read(&simple).file), "1 0 (1 in north, 0 in south)");
+    assert_eq!(factors_of(&read(&simple).file), "1 (1 in cluster)");
 }
 
 #[test]
