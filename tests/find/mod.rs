@@ -294,4 +294,7 @@ fn what_cannot_be_searched_is_said() {
     assert!(Search::of(&cluster("timeout = '1h'").into()).unwrap_err().contains("shorten the timeout"));
     let left_out = search(&cluster("tombstones = '10 days'")).blind_spot(Claim::NoResurrection);
     assert!(left_out.unwrap().contains("too long to simulate"));
+    let shortest = search(&cluster("preset = 'cassandra'; rules = 'cassandra'; coordinator = 'any'; hint_holder = 'coordinator'; w = 'any'"))
+        .blind_spot(Claim::NoLostWrites);
+    assert!(shortest.as_ref().unwrap().contains("hint window of 3 h"), "{shortest:?}");
 }

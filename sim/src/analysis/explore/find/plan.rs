@@ -120,13 +120,15 @@ impl Waits {
         self.timeout.times(5)
     }
 
+    /// The length of the grace period or of the hint window.
+    pub(super) fn period(&self, wait: Wait) -> Option<Span> {
+        if wait == Wait::Grace { self.grace } else { self.hint_window }
+    }
+
     /// A sentence about a period that the search cannot wait out.
     pub(super) fn out_of_reach(&self, wait: Wait) -> Option<String> {
-        let (name, period) = if wait == Wait::Grace {
-            ("grace period", self.grace?)
-        } else {
-            ("hint window", self.hint_window?)
-        };
+        let name = if wait == Wait::Grace { "grace period" } else { "hint window" };
+        let period = self.period(wait)?;
         self.span(wait).is_none().then(|| {
             format!("The {name} of {} is too long to simulate, so longer outages were not searched. Shorten it to include them.", lasting(period))
         })

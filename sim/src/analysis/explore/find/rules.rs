@@ -9,7 +9,7 @@ use crate::check::guarantee::{Guarantee, Risk, Threat};
 use crate::model::claim::Claim;
 use crate::model::preset::Store;
 use crate::model::vocabulary::lasting;
-use ringside_core::{ReadRepair, Tombstones};
+use ringside_core::{ReadRepair, Span, Tombstones};
 
 /// What the rules say about one goal.
 pub(super) struct Ruling {
@@ -27,7 +27,7 @@ pub(super) fn ruling(lab: &Lab, goal: &Goal<'_>) -> Ruling {
     let guarantee = lab.guarantee(goal.property);
     let possible = || guarantee.risks.iter().filter(|risk| can_cause(goal, risk));
     let searchable = possible().find(|risk| out_of_reach(lab, goal, risk).is_none());
-    if let Some(risk) = searchable.or_else(|| possible().next()) {
+    if let Some(risk) = searchable.or_else(|| possible().min_by_key(|risk| period(lab, risk))) {
         let unsearchable = out_of_reach(lab, goal, risk);
         return Ruling { guarantee: Err(risk.reason.to_owned()), assumptions: Vec::new(), unsearchable };
     }
@@ -40,10 +40,12 @@ pub(super) fn ruling(lab: &Lab, goal: &Goal<'_>) -> Ruling {
     Ruling { guarantee: Ok(because), assumptions, unsearchable: None }
 }
 
-/// A period that matters to the property, and that is too long to search: a sentence.
+/// The shortest period that matters to the property, and that is too long to search: a sentence.
 pub(super) fn blind_spot(lab: &Lab, goal: &Goal<'_>) -> Option<String> {
     let guarantee = lab.guarantee(goal.property);
-    guarantee.risks.iter().filter(|risk| can_cause(goal, risk)).find_map(|risk| out_of_reach(lab, goal, risk))
+    let possible = guarantee.risks.iter().filter(|risk| can_cause(goal, risk));
+    let unreached = possible.filter_map(|risk| Some((period(lab, risk), out_of_reach(lab, goal, risk)?)));
+    unreached.min_by_key(|(period, _)| *period).map(|(_, sentence)| sentence)
 }
 
 fn can_cause(goal: &Goal<'_>, risk: &Risk) -> bool {
@@ -56,16 +58,24 @@ fn can_cause(goal: &Goal<'_>, risk: &Risk) -> bool {
 /// Why the search cannot bring a risk about, although its faults could: a sentence.
 fn out_of_reach(lab: &Lab, goal: &Goal<'_>, risk: &Risk) -> Option<String> {
     if goal.property == Claim::RingAgreement {
-        Some(NO_CHANGES.to_owned())
-    } else if risk.threat == Threat::CollectedTombstone {
-        lab.waits.out_of_reach(Wait::Grace)
-    } else if risk.threat == Threat::ExpiredHint {
-        lab.waits.out_of_reach(lab.waits.hint_expiry)
-    } else if risk.threat == Threat::WithheldHint {
-        lab.waits.out_of_reach(Wait::HintWindow)
-    } else {
-        None
+        return Some(NO_CHANGES.to_owned());
     }
+    lab.waits.out_of_reach(wait(lab, risk)?)
+}
+
+/// What an outage must outlast to bring a risk about.
+fn wait(lab: &Lab, risk: &Risk) -> Option<Wait> {
+    if risk.threat == Threat::CollectedTombstone {
+        Some(Wait::Grace)
+    } else if risk.threat == Threat::ExpiredHint {
+        Some(lab.waits.hint_expiry)
+    } else {
+        (risk.threat == Threat::WithheldHint).then_some(Wait::HintWindow)
+    }
+}
+
+fn period(lab: &Lab, risk: &Risk) -> Option<Span> {
+    lab.waits.period(wait(lab, risk)?)
 }
 
 fn assumptions(lab: &Lab, goal: &Goal<'_>, guarantee: &Guarantee) -> Vec<String> {
