@@ -25,7 +25,7 @@ pub(super) fn notes_until(trace: &Trace, until: u64) -> impl Iterator<Item = (u6
     events.flat_map(|(position, event)| event.notes.iter().map(move |note| (position, note)))
 }
 
-/// The node at which an event happened. An action may affect several nodes; [`Trace::acted`] then has the node of each note.
+/// The node at which an event happened. An action may affect several nodes; [`Trace::reporters`] then has the node of each note.
 fn node(trace: &Trace, event: &Event) -> NodeId {
     match &event.what {
         What::Delivered(id) | What::Waits(id) | What::Queued(id) | What::Lost(id, _) => {

@@ -2,7 +2,6 @@
 //! overload, the network's delay, or a ring change.
 
 use super::members;
-use crate::check::noted::noted;
 use crate::check::words;
 use crate::history::snapshot::Snapshot;
 use crate::history::trace::{Decline, Event, Failure, MessageRecord, Op, OpEnd, Overload};
@@ -13,7 +12,7 @@ use crate::support::plural;
 use ringside_core::node::forwarded::Forwarded;
 use ringside_core::node::message::Unserved;
 use ringside_core::node::note::Ignored;
-use ringside_core::{Kind, Level, NodeId, Note};
+use ringside_core::{Kind, Level, Message, NodeId, Note};
 
 /// The most requests that are examined for one cause. Most causes take a snapshot for each.
 const EXAMINED: usize = 16;
@@ -187,8 +186,17 @@ impl<'r> Failed<'r> {
         if !self.op.kind.is_write() || self.end.outcome != OpOutcome::Unknown {
             return Vec::new();
         }
-        let notes = noted(self.recording.trace(), self.op.start_at.saturating_sub(1), self.end.position);
-        let silent = notes.filter_map(|(.., note)| {
+        // A silent fallback is another node than the coordinator, so its note is in an event that has sent it the write.
+        let trace = self.recording.trace();
+        let sent = self.op.sent.iter().map(|id| trace.message(*id));
+        let to_fallbacks =
+            sent.filter(|it| matches!(it.envelope.message, Message::Write { hint_for: Some(_), .. }));
+        let mut positions: Vec<u64> =
+            to_fallbacks.map(|it| it.sent_at).filter(|at| *at <= self.end.position).collect();
+        positions.dedup();
+        let notes =
+            positions.into_iter().filter_map(|at| trace.event(at)).flat_map(|event| event.notes.iter());
+        let silent = notes.filter_map(|note| {
             let Note::StandsIn { request, fallback, owner, counts: true, .. } = note else { return None };
             let is_silent = ![fallback, owner].into_iter().any(|node| self.end.replies.contains(node));
             (*request == self.op.request && is_silent).then_some(*fallback)

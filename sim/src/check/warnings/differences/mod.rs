@@ -36,6 +36,7 @@ pub fn differences(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
     }
     let is_riak = suggests_riak(setup);
     let rules = if is_riak { RIAK_RULES } else { CASSANDRA_RULES };
+    let changes = writes::PendingChange::all(trace, snapshot.position);
     let mut found = vec![None; rules.len()];
     let (mut config, mut acts, mut examined) = (setup.config.clone(), trace.acts().peekable(), false);
     for op in trace.requests().iter().take_while(|op| op.start_at <= snapshot.position) {
@@ -50,7 +51,15 @@ pub fn differences(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
         else {
             continue;
         };
-        let request = Request { recording, position: snapshot.position, config: &config, op, end, level };
+        let request = Request {
+            recording,
+            position: snapshot.position,
+            config: &config,
+            op,
+            end,
+            level,
+            changes: &changes,
+        };
         for (warning, rule) in found.iter_mut().zip(rules).filter(|(warning, _)| warning.is_none()) {
             *warning = rule(&request);
         }

@@ -16,6 +16,7 @@ pub(super) struct Request<'r> {
     pub(super) op: &'r Op,
     pub(super) end: &'r OpEnd,
     pub(super) level: Level,
+    pub(super) changes: &'r [writes::PendingChange<'r>],
 }
 
 /// Returns a warning if the rule affected the request.

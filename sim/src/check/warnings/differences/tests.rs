@@ -50,6 +50,11 @@ fn a_write_that_lacks_the_further_ack_for_a_joining_node() {
         warns_unless(&file, "while D was becoming an owner of its key", harmless);
     }
     assert!(warnings(&file)[0].contains("3 in all, and only 2 came in time"));
+    let suspected = file.replace("'12s'", "'60s'").replace("'20s'", "'70s'");
+    let ends_before_the_timeout = file.replace("'20s'", "'12100ms'");
+    for file in [suspected, ends_before_the_timeout] {
+        warns_unless(&file, "while D was becoming an owner of its key", (crash, "note = true"));
+    }
 }
 
 #[test]

@@ -1,27 +1,43 @@
 //! Where a put or delete differs from Cassandra's: in the acks that it waits for, and in who keeps its hints.
 
 use super::requests::Request;
-use crate::history::trace::{HintFact, MessageRecord};
+use crate::check::noted::noted;
+use crate::history::trace::{HintFact, MessageRecord, Trace};
 use crate::model::act::Act;
 use crate::model::references::OpOutcome;
-use ringside_core::{Kind, Level, Message, NodeId, Note, Quorum};
+use ringside_core::node::plan::Move;
+use ringside_core::{Change, Kind, Level, NodeId, Note, Quorum};
+use std::ops::Range;
 
 /// Cassandra waits for one more ack for each pending owner of the key. Warns if a write succeeded with fewer acks than that.
 pub(super) fn pending_owner(request: &Request<'_>) -> Option<String> {
-    let Request { recording, position, config, op, end, level } = *request;
-    let is_over = recording.trace().time_of(position) >= op.start + config.timeout;
+    let Request { recording, position, config, op, end, level, .. } = *request;
+    let is_end = position == recording.len() && recording.story_is_over() && !recording.is_cut_short();
+    let has_timed_out = recording.trace().time_of(position) >= op.start + config.timeout;
+    let is_over = is_end || has_timed_out;
     if !op.kind.is_write() || end.outcome != OpOutcome::Ok || level == Level::Any || !is_over {
         return None;
     }
-    let (setup, coordinator, preference) = (recording.setup(), op.coordinator?.0, request.preference()?);
+    let (setup, (coordinator, began), preference) =
+        (recording.setup(), op.coordinator?, request.preference()?);
     // In Cassandra, a higher replication factor has no pending owners.
     if config.n > setup.config.n && config.n as usize > preference.len() {
         return None;
     }
-    let pending = pending_owners(request, preference);
+    let pending = pending_owners(request, began, preference);
     let has_acked = |node: &&NodeId| {
         let is_its_ack = |ack: &MessageRecord| ack.envelope.from == **node && request.arrival(ack).is_some();
-        **node == coordinator || request.messages(Kind::WriteAck).any(is_its_ack)
+        // An `until` can end the run before the timeout, while a message to or from the node is still in flight.
+        let is_in_flight = |sent: &MessageRecord| {
+            sent.fate.is_none() && [sent.envelope.from, sent.envelope.to].contains(node)
+        };
+        let may_ack = || {
+            !has_timed_out
+                && [Kind::Write, Kind::WriteAck]
+                    .into_iter()
+                    .any(|kind| request.messages(kind).any(is_in_flight))
+        };
+        **node == coordinator || request.messages(Kind::WriteAck).any(is_its_ack) || may_ack()
     };
     pending.iter().find_map(|owner| {
         let is_by_datacenter = level.is_local() || level == Level::EachQuorum;
@@ -42,21 +58,40 @@ pub(super) fn pending_owner(request: &Request<'_>) -> Option<String> {
     })
 }
 
-/// The nodes that got the write although they are neither replicas nor fallbacks.
-fn pending_owners(request: &Request<'_>, preference: &[NodeId]) -> Vec<NodeId> {
-    let is_extra = |(_, since): &(NodeId, u64)| {
-        request
-            .event(*since)
-            .is_some_and(|event| event.notes.iter().any(|note| matches!(note, Note::ExtraAck { .. })))
+/// The nodes that were becoming owners of the key. A coordinator does not send the write to one that it suspects.
+fn pending_owners(request: &Request<'_>, began: u64, preference: &[NodeId]) -> Vec<NodeId> {
+    let Some(change) = request.changes.iter().find(|it| it.positions.contains(&began)) else {
+        return Vec::new();
     };
-    let mut owners = Vec::from_iter(request.op.coordinator.filter(is_extra).map(|(node, _)| node));
-    for MessageRecord { envelope, .. } in request.messages(Kind::Write) {
-        let is_hint = matches!(envelope.message, Message::Write { hint_for: Some(_), .. });
-        if !is_hint && !preference.contains(&envelope.to) && !owners.contains(&envelope.to) {
-            owners.push(envelope.to);
+    let position = request.recording.ring().position(&request.op.key);
+    let moves = change.moves.iter().filter(|moved| moved.contains(position));
+    moves.map(|moved| moved.to).filter(|node| !preference.contains(node)).collect()
+}
+
+/// A membership change, from its beginning until the first node has switched to it or aborted it.
+pub(super) struct PendingChange<'r> {
+    positions: Range<u64>,
+    moves: &'r [Move],
+}
+
+impl<'r> PendingChange<'r> {
+    /// Those that have begun by a position.
+    pub(super) fn all(trace: &'r Trace, position: u64) -> Vec<Self> {
+        let mut all = Vec::new();
+        let mut pending: Option<(&Change, Self)> = None;
+        for (at, _, note) in noted(trace, 0, position) {
+            let ended = if let Note::ChangeBegun { change, moves, .. } = note {
+                pending.replace((change, Self { positions: at..u64::MAX, moves }))
+            } else if let Note::Switched { change, .. } | Note::ChangeAborted { change } = note {
+                pending.take_if(|(awaited, _)| *awaited == change)
+            } else {
+                None
+            };
+            all.extend(ended.map(|(_, it)| Self { positions: it.positions.start..at, ..it }));
         }
+        all.extend(pending.map(|(_, it)| it));
+        all
     }
-    owners
 }
 
 /// Warns if a fallback's hint has acknowledged a write, and was undelivered when the coordinator stopped. Cassandra keeps that hint
