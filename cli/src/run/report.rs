@@ -246,8 +246,14 @@ fn operations(out: &mut String, Checked { recording, report, .. }: &Checked, lim
     section(out, "Operations");
     out.push_str(&table(&rows));
     if ops.len() > limit {
-        let Counts { ok, stale, failed, pending, .. } = recording.traffic(recording.len()).counts();
-        totals(out, &[("ok", ok), ("stale", stale), ("failed", failed), ("pending", pending)]);
+        let traffic = recording.traffic(recording.len());
+        let Counts { ok, stale, failed, pending, .. } = traffic.counts();
+        let unknown = traffic.unknown_puts();
+        let failed = failed - unknown;
+        totals(
+            out,
+            &[("ok", ok), ("stale", stale), ("failed", failed), ("unknown", unknown), ("pending", pending)],
+        );
     }
 }
 

@@ -415,3 +415,24 @@ fn a_step_after_that_of_a_rack_is_not_numbered_and_a_figure_names_until() {
     let warning = String::from_utf8(ringside(&["render", path(&story)]).stderr).expect("it is text");
     assert!(warning.contains("raise or remove \"until\"") && !warning.contains("gossip"), "{warning}");
 }
+
+#[test]
+fn a_shortened_table_counts_the_outcomes_by_the_names_in_its_rows() {
+    let report = report_of(
+        "ringside = 2\ncluster = { nodes = 3, quorum = 'strict', w = 3, gossip = 'off' }
+        step = [{ crash = 'C' }, { workload = { rate = 60, for = '1s', reads = '0%' } }]",
+    );
+    assert!(report.contains("60 in all: 60 unknown;"), "{report}");
+}
+
+#[test]
+fn a_sentence_names_only_the_first_of_many_siblings() {
+    let puts: Vec<String> = (0..20)
+        .map(|client| format!("{{ put = {{ key = 'k', value = 'v', client = 'c{client}' }} }}"))
+        .collect();
+    let report = report_of(&format!(
+        "ringside = 2\nstep = [{}, {{ get = {{ key = 'k' }} }}]\n[[expect]]\nproperty = 'linearizable'\nverdict = 'holds'",
+        puts.join(", ")
+    ));
+    assert!(report.contains("and 15 more at"), "{report}");
+}

@@ -10,6 +10,8 @@ use std::sync::Arc;
 
 /// The most characters of a key or value that a sentence quotes.
 const LONGEST: usize = 60;
+/// The most siblings that a sentence lists.
+const MOST_SIBLINGS: usize = 6;
 
 /// The name of an actor: `B`, after one restart `B′`, then `B″`, `B‴`, `B′4` and so on. The page and the reports use no
 /// other names for versions.
@@ -149,8 +151,10 @@ pub(super) fn returned<'a>(history: &History<'a>, get: Get<'a>) -> String {
         Some(write) => written(write),
         None => format!("a version {} that no operation wrote", dot(history.setup, version.dot)),
     };
-    let all: Vec<String> = get.versions().iter().map(each).collect();
-    list(&all)
+    let all = get.versions();
+    let named = if all.len() > MOST_SIBLINGS { MOST_SIBLINGS - 1 } else { all.len() };
+    let more = (named < all.len()).then(|| format!("{} more", all.len() - named));
+    list(&all.iter().take(named).map(each).chain(more).collect::<Vec<_>>())
 }
 
 /// Why a write was [acknowledged by nobody](Op::is_acknowledged_by_nobody), as a clause.
