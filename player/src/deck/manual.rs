@@ -42,8 +42,8 @@ impl Deck {
         Ok(())
     }
 
-    /// Makes the node `name` join, or replace the node `dead`. A new name adds a machine to the run. The error says that the name is not
-    /// valid, or that a member has it already.
+    /// Makes the node `name` join, or replace the node `dead`. A new name adds a machine to the run, in the rack of `dead`. The error
+    /// says that the name is not valid, or that a member has it already.
     pub(crate) fn add_node(&mut self, name: &str, dead: Option<NodeId>) -> Result<(), String> {
         let act_of = |new: NodeId| dead.map_or(Act::Join(new), |dead| Act::Replace { dead, new });
         if let Some(known) = self.run.recording().setup().node(name).filter(|node| self.run.has_left(*node)) {
@@ -51,7 +51,11 @@ impl Deck {
             return Ok(());
         }
         let mut setup = self.run.recording().setup().clone();
-        let act = act_of(setup.welcome(name)?);
+        let new = setup.welcome(name)?;
+        if let Some(dead) = dead {
+            setup.place_like(new, self.run.recording().setup(), dead);
+        }
+        let act = act_of(new);
         let (position, at) = self.run.place_of_action();
         let recording = self.run.with_setup(setup);
         let label = label(&recording, &act);

@@ -3,8 +3,8 @@
 use crate::common::Visit;
 use crate::{AT_ONCE, sandbox};
 use ringside_core::{NodeId, Span, Time};
-use ringside_player::{Action, Intent, Seek};
-use ringside_sim::{Act, LinkChange, Ratio, Workload, WorkloadRole};
+use ringside_player::{Action, Intent, Seek, Session};
+use ringside_sim::{Act, LinkChange, Ratio, ScenarioFile, Workload, WorkloadRole};
 
 /// Simulating more events than this takes noticeably long.
 const NOTICED: u64 = 2_000;
@@ -102,4 +102,24 @@ fn a_playground_with_only_preloaded_data_has_no_opening() {
     session.send(Intent::Resume(Box::new(bookmark)));
     assert!(!session.is_touring());
     assert_eq!(session.position(), 0);
+}
+
+#[test]
+fn a_replacement_stands_in_the_datacenter_and_the_rack_of_the_dead_node() {
+    let racks = "racks = { r1 = ['a', 'd'], r2 = ['b', 'c', 'e'] }";
+    for datacenters in ["datacenters = { east = ['a', 'b', 'c'], west = ['d', 'e'] }, ", ""] {
+        let text =
+            format!("ringside = 2\ncluster = {{ nodes = ['a', 'b', 'c', 'd', 'e'], {datacenters}{racks} }}");
+        let mut session = Session::open(ScenarioFile::parse(&text).unwrap(), Vec::new());
+        let dead = session.recording().setup().node("b").unwrap();
+        session.send_paused(Action::Act(Act::Crash(dead)));
+        session.send_paused(join("new", Some(dead)));
+        let run = session.recording();
+        let saved = ScenarioFile::parse(&run.file().with_acts(run.acts()).to_toml()).unwrap();
+        for setup in [run.setup(), saved.setup()] {
+            let [old, new] = ["b", "new"].map(|name| setup.node(name).unwrap());
+            assert_eq!((setup.centre(new), setup.zone(new)), (setup.centre(old), Some("r2")));
+        }
+        assert!(ScenarioFile::parse(&text).unwrap().scenario().grows_into(run.scenario()));
+    }
 }

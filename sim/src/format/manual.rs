@@ -47,6 +47,11 @@ pub(crate) fn read_acts(text: &str, run: Context<'_>, config: &Config) -> Read<(
     let nodes = Nodes::new(&setup);
     let acts = action::acts(&action, &Scope { nodes: &nodes, ops: &ops }, id.as_deref())?;
     drop(nodes);
+    if let [Act::Replace { dead, new }] = acts[..]
+        && new.index() >= run.file.setup().names.len()
+    {
+        setup.place_like(new, run.file.setup(), dead);
+    }
     if let [Act::Set(change)] = &acts[..] {
         let after: Config = change.apply(config);
         cluster::check_copies(&action::table(&action)?, &setup)?;

@@ -153,6 +153,16 @@ impl Setup {
         self.zones.extend(rack.map(|rack| (node, rack)));
     }
 
+    /// Moves the last node to where the node `like` is in the setup `of`: into its datacenter and its rack.
+    pub fn place_like(&mut self, node: NodeId, of: &Self, like: NodeId) {
+        for datacenter in &mut self.centres {
+            datacenter.nodes.retain(|other| *other != node);
+            datacenter.nodes.extend((of.centre(like) == Some(&datacenter.name)).then_some(node));
+        }
+        self.zones.retain(|(other, _)| *other != node);
+        self.zones.extend(of.zone(like).map(|rack| (node, rack.to_owned())));
+    }
+
     /// The name of a node.
     ///
     /// # Panics

@@ -39,8 +39,9 @@ impl Scenario {
         let mut grown = self.clone();
         grown.setup.ring_options = options.clone();
         let mut added = other.setup.names.iter().skip(self.setup.names.len());
-        added.all(|name| grown.setup.welcome(name).is_ok())
-            && options.clone().for_nodes(&|name| self.setup.node(name).is_some()) == self.setup.ring_options
+        added.all(|name| {
+            grown.setup.welcome(name).map(|new| grown.setup.place_like(new, &other.setup, new)).is_ok()
+        }) && options.clone().for_nodes(&|name| self.setup.node(name).is_some()) == self.setup.ring_options
             && grown == *other
     }
 }
