@@ -79,3 +79,18 @@ fn a_cluster_recovers_within_two_seconds_of_a_burst() {
     assert!(failed(4, 8) > 200, "{}", failed(4, 8));
     assert_eq!([failed(0, 3), failed(10, 14)], [0, 0]);
 }
+
+#[test]
+fn a_replica_that_a_higher_n_adds_without_gossip_works_like_any_other() {
+    let gets = ["{ at = '1s', get = { key = 'k', via = 'k#2' } }"; 3].join(", ");
+    let ends = |n: u32| {
+        let cluster = format!("nodes = 3, n = {n}, r = 1, w = 1, gossip = 'off'");
+        let run = run(&cluster, &format!("{{ set = {{ n = 3 }} }}, {gets}"));
+        run.trace()
+            .requests()
+            .iter()
+            .map(|op| op.coordinator.map(|(_, at)| run.trace().time_of(at)))
+            .collect::<Vec<_>>()
+    };
+    assert_eq!(ends(1), ends(3));
+}

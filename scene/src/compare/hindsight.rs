@@ -46,7 +46,7 @@ fn flawed_request(run: &Recording, position: u64) -> Option<&Op> {
 /// `None` if the event is no change of settings, or the run has no [trouble](has_trouble) there.
 #[must_use]
 pub fn hindsight(run: &Recording, position: u64) -> Option<Sentence> {
-    let Some(Act::Set(change)) = super::action(run, position) else { return None };
+    let Some(Act::Set(change)) = run.trace().act_at(position) else { return None };
     let news = SETTINGS.iter().filter_map(|setting| setting.said(change)).collect();
     let lead = format!("The settings change: {}.", text::list(news));
     let noun = Governed::by(change).noun();
@@ -78,7 +78,7 @@ pub fn compared_durations(run: &Recording, position: u64) -> Option<(&Op, Versus
 
 /// The request that a change of settings at `position` is tried on: the last one under the fault, or the one that failed or was stale.
 fn reconsidered(run: &Recording, position: u64) -> Option<&Op> {
-    let Some(Act::Set(change)) = super::action(run, position) else { return None };
+    let Some(Act::Set(change)) = run.trace().act_at(position) else { return None };
     let governed = Governed::by(change);
     if has_fault(run, position) {
         let (begun, _) = latest_fault(run, position)?;

@@ -40,7 +40,7 @@ use ringside_sim::recording::Twin;
 use ringside_sim::{Cursor, Recording, Snapshot, Versus};
 use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
-use stops::{Stop, action, fault_label, faults_and_recoveries};
+use stops::{Stop, fault_label, faults_and_recoveries};
 
 /// The right-hand side of a comparison, and how it corresponds to a run. Methods take that run as `left`.
 #[derive(Debug)]
@@ -207,7 +207,7 @@ impl Comparison {
         }
         let stop = &self.stops[progress.stop + usize::from(is_moving)];
         let runs = [left, self.twin.run()];
-        match (stop.ops(runs), action(left, stop.spots[0].position)) {
+        match (stop.ops(runs), left.trace().act_at(stop.spots[0].position)) {
             (Some(ops), _) if is_moving => {
                 Sentence::new(format!("{}.", requests::asked_by(left.trace(), &ops[0].client, ops[0])), "")
             }

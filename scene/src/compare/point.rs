@@ -194,7 +194,12 @@ impl<'a> Evidence<'a> {
         let mut later =
             left.trace().acts().filter(|(position, _)| (end..=self.extent.ends).contains(position));
         let shows_nothing = |row: &Row| match row.counts() {
-            Some([left, right]) if row.measure == Measure::Harm(TrafficHarm::StaleCopies) => {
+            Some([left, right])
+                if matches!(
+                    row.measure,
+                    Measure::Harm(TrafficHarm::StaleCopies) | Measure::DiscardedWrites
+                ) =>
+            {
                 left == right || row.is_within_chance
             }
             Some(counts) => {

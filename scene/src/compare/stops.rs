@@ -30,10 +30,6 @@ pub(super) fn spot(run: &Recording, position: u64) -> Spot {
     Spot { position, at: run.trace().time_of(position) }
 }
 
-pub(super) fn action(run: &Recording, position: u64) -> Option<&Act> {
-    run.trace().event(position)?.act()
-}
-
 /// The positions of the actions at which a comparison stops to show a fault or its end. Consecutive actions of one kind at one
 /// instant, such as the crashes of a rack, share a stop.
 ///
@@ -51,7 +47,7 @@ pub(super) fn faults_and_recoveries(run: &Recording) -> Vec<RangeInclusive<u64>>
             | Fault::Wipe(_)
             | Fault::OldSnapshot(_)
             | Fault::Partition(_) => [from, to],
-            Fault::Link(..) => [None, to.filter(|to| action(run, *to) == Some(&Act::Heal))],
+            Fault::Link(..) => [None, to.filter(|to| run.trace().act_at(*to) == Some(&Act::Heal))],
             Fault::Change(_, Want::Join | Want::Leave) => [from, None],
             _ => continue,
         };
@@ -59,7 +55,7 @@ pub(super) fn faults_and_recoveries(run: &Recording) -> Vec<RangeInclusive<u64>>
     }
     sort(&mut positions);
     let trace = run.trace();
-    let kind = |position| action(run, position).map(discriminant);
+    let kind = |position| run.trace().act_at(position).map(discriminant);
     let are_simultaneous = |one: &u64, next: &u64| {
         trace.time_of(*one) == trace.time_of(*next)
             && (*one..*next).all(|between| kind(between) == kind(*next))

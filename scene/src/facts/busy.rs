@@ -41,7 +41,7 @@ impl Utilization {
     /// without a workload or a capacity.
     pub(crate) fn of(view: &View<'_>) -> Option<Self> {
         let run = view.recording;
-        let sending = Schedule::shown(view)?.times();
+        let sending = Schedule::shown(view)?.stretches().pop()?;
         let now = if view.is_under_load() { view.snapshot.at.min(sending.end) } else { sending.end };
         let position = position_before(run, sending.end).min(view.position);
         let capacity = capacity_under_load(view);

@@ -62,6 +62,18 @@ impl Schedule {
         start..self.0.iter().map(|it| it.times.end).fold(start, Time::max)
     }
 
+    /// The [times](Self::times) without the pauses in which no workload sends. It is never empty.
+    pub(crate) fn stretches(&self) -> Vec<Range<Time>> {
+        let mut stretches: Vec<Range<Time>> = Vec::new();
+        for Sending { times, .. } in &self.0 {
+            match stretches.last_mut().filter(|last| times.start <= last.end) {
+                Some(last) => last.end = last.end.max(times.end),
+                None => stretches.push(times.clone()),
+            }
+        }
+        stretches
+    }
+
     /// The time just after the last request. A setting from then on governs none of them.
     pub(crate) fn after_last_request(&self) -> Time {
         let ends = self.0.iter().map(|it| it.times.end.min(it.last + Span::from_micros(1)));

@@ -22,7 +22,7 @@ const SPARE: u64 = 80;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Overload {
     pub(crate) nodes: Vec<NodeId>,
-    /// How many requests have failed because of it. If none has, the slow ones have spent most of their time in queues.
+    /// How many requests have failed because of it. If none has, some have waited in the queues of these nodes.
     pub(crate) failures: usize,
     pub(crate) source: Source,
     pub(crate) strain: Strain,
@@ -107,15 +107,26 @@ impl Overload {
             |(_, failed, waits): &(Time, usize, u64)| if failures > 0 { *failed as u64 } else { *waits };
         let worst = seconds.iter().map(harm).max()?;
         seconds.iter().filter(|second| 2 * harm(second) >= worst).find_map(|(second, ..)| {
-            let times = *second..*second + SECOND;
-            let position = begun_during(view, &times).last()?.start_at;
-            let then = View { snapshot: &view.recording.snapshot(position), ..*view };
-            Some(Self { failures, ..Self::during(&then, times)? })
+            // The capacity or the rate may have changed after the second's last failure.
+            let ops = begun_during(view, &(*second..*second + SECOND));
+            let has_failed =
+                |op: &&Op| op.end_by(view.position).is_some() && trace.overload(view.setup(), op).is_some();
+            let last = ops.iter().rfind(has_failed).or(ops.last())?;
+            let then = View { snapshot: &view.recording.snapshot(last.start_at), ..*view };
+            Some(Self { failures, ..Self::met(&then, *second..last.start + Span::from_micros(1))? })
         })
     }
 
-    /// The overload of the requests that began within a range of time. The view's snapshot has the cluster of that time.
+    /// The overload of the requests that began within a range of time, if it explains their failures or the slow ones among them.
     pub(super) fn during(view: &View<'_>, times: Range<Time>) -> Option<Self> {
+        let ops = begun_during(view, &times);
+        let ended = ops.iter().filter(|op| op.end_by(view.position).is_some());
+        Self::met(view, times).filter(|it| it.failures > 0 || have_slow_ones_waited(view.trace(), ended))
+    }
+
+    /// The overload that has failed or delayed requests that began within a range of time. The view's snapshot has the cluster of
+    /// that time.
+    fn met(view: &View<'_>, times: Range<Time>) -> Option<Self> {
         let trace = view.trace();
         let ops = begun_during(view, &times);
         let ended = || ops.iter().filter(|op| op.end_by(view.position).is_some());
@@ -128,7 +139,9 @@ impl Overload {
         }
         nodes.sort_unstable();
         nodes.dedup();
-        if failures == 0 && (nodes.is_empty() || !have_slow_ones_waited(trace, ended())) {
+        let is_delayed =
+            |op: &Op| op.failure().is_none() && trace.waits(op).iter().any(|wait| nodes.contains(&wait.node));
+        if failures == 0 && (nodes.is_empty() || !ended().any(is_delayed)) {
             return None;
         }
         let is_member = |node: NodeId| view.runs(node) && view.snapshot.plan.has(node);

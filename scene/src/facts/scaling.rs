@@ -60,7 +60,7 @@ pub(crate) struct Imbalance {
 }
 
 impl Extent {
-    /// `successes` are those a second after the joins, and `overload` is the latest.
+    /// `successes` are those a second, in the time of `overload`.
     fn of(view: &View<'_>, successes: u64, overload: Option<Overload>) -> Self {
         let Some(Overload { nodes, failures, strain, .. }) = overload else { return Self::Whole };
         if failures > 0 && 100 * successes < NEARLY_ALL * strain.rate {
@@ -109,12 +109,12 @@ impl Scaling {
                 start..start + MEASURED
             };
             let passed = view.snapshot.at.max(settled).since(settled).as_micros() / MEASURED.as_micros();
-            let latest = (0..passed).rfind(|index| successes(traffic, rate, times(*index)).is_some())?;
-            let after = successes(traffic, rate, times(0))?;
+            let (latest, lately) =
+                (0..passed).rev().find_map(|index| Some((index, successes(traffic, rate, times(index))?)))?;
             Some(Effect {
                 before: successes(traffic, rate, recent.max(unchanged)..start),
-                after,
-                relief: Extent::of(view, after, Overload::during(view, times(latest))),
+                after: successes(traffic, rate, times(0))?,
+                relief: Extent::of(view, lately, Overload::during(view, times(latest))),
             })
         };
         let stage = end.map_or(Stage::Joining, |end| effect(end).map_or(Stage::Measuring, Stage::Measured));

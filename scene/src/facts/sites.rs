@@ -117,7 +117,7 @@ pub(crate) fn of_sides(setup: &Setup, cluster: &[NodeId], sides: &[Vec<NodeId>])
 /// is in no such site, or if none of those actions has an effect.
 pub(crate) fn of_action(recording: &Recording, position: u64) -> Vec<Site> {
     let trace = recording.trace();
-    let Some(own) = action(trace, position) else { return Vec::new() };
+    let Some(own) = trace.act_at(position) else { return Vec::new() };
     let nodes_of_kind = |act: &Act| {
         let (Act::Crash(node) | Act::Restart(node) | Act::Pause(node) | Act::Resume(node)) = act else {
             return None;
@@ -136,14 +136,10 @@ pub(crate) fn of_action(recording: &Recording, position: u64) -> Vec<Site> {
     if has_node && recording.faults().all().iter().any(is_changed) { sites } else { Vec::new() }
 }
 
-fn action(trace: &Trace, position: u64) -> Option<&Act> {
-    trace.event(position)?.act()
-}
-
 /// The unbroken run of actions around `position`, at its instant, from which `pick` takes something: their positions, and what it takes.
 fn simultaneous<T>(trace: &Trace, position: u64, pick: impl Fn(&Act) -> Option<T>) -> (Range<u64>, Vec<T>) {
     let picked =
-        |other: u64| pick(action(trace, other).filter(|_| trace.time_of(other) == trace.time_of(position))?);
+        |other: u64| pick(trace.act_at(other).filter(|_| trace.time_of(other) == trace.time_of(position))?);
     let first =
         (1..position).rev().take_while(|earlier| picked(*earlier).is_some()).last().unwrap_or(position);
     let all: Vec<T> = (first..).map_while(picked).collect();

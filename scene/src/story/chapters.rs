@@ -157,16 +157,17 @@ impl Story {
     fn begins_chapter(&self, recording: &Recording, at: usize, first: Option<&Beat>) -> bool {
         let trace = recording.trace();
         let beat = &self.beats[at];
-        match (beat.subject, action(recording, beat), first) {
+        match (beat.subject, recording.trace().act_at(beat.position), first) {
             (.., None) => true,
             _ if beat.sends_request(trace) => true,
             (_, None, _) if beat.is_outshone => false,
             // Under a visitor's workload, a chapter lasts from one action to the next.
             (_, None, Some(first)) if first.is_live() && (beat.is_live() || beat.is_workload()) => false,
             (_, Some(Act::Set(_)), _) if beat.is_live() => true,
-            (_, Some(act @ (Act::Set(_) | Act::Link(_))), Some(first)) => {
-                action(recording, first).is_none_or(|first| discriminant(first) != discriminant(act))
-            }
+            (_, Some(act @ (Act::Set(_) | Act::Link(_))), Some(first)) => recording
+                .trace()
+                .act_at(first.position)
+                .is_none_or(|first| discriminant(first) != discriminant(act)),
             (_, Some(Act::ToMessage { .. }), _) => false,
             (_, Some(Act::Note), _) if beat.say.is_none() => false,
             (Subject::Cluster, Some(_), _) => {
@@ -211,7 +212,7 @@ impl Story {
     fn chapter(&self, recording: &Recording, beats: &Range<usize>, position: u64) -> Chapter {
         let beat = &self.beats[beats.start];
         let plain = |label: &str| Chapter { label: label.to_owned(), alarm: false };
-        match (beat.subject, action(recording, beat)) {
+        match (beat.subject, recording.trace().act_at(beat.position)) {
             (Subject::Request(request), Some(Act::Operation(_)) | None)
                 if let Some(op) = recording.trace().op(request) =>
             {
@@ -325,10 +326,6 @@ pub(crate) fn label(recording: &Recording, act: &Act) -> String {
         }
         _ => act.name().to_owned(),
     }
-}
-
-fn action<'a>(recording: &'a Recording, beat: &Beat) -> Option<&'a Act> {
-    recording.trace().act_at(beat.position)
 }
 
 /// Whether a beat belongs to a get's read repair: its subject is a get that repairs a replica and was answered earlier.

@@ -3,7 +3,7 @@
 
 use super::host::Waiting;
 use super::{Draft, Due, Rank, World};
-use crate::history::snapshot::Work;
+use crate::history::snapshot::{Work, replicas_under};
 use crate::history::trace::{Failure, Loss, Trace, What, WorkFact, WorkRecord};
 use crate::model::capacity::Capacity;
 use crate::model::references::OpOutcome;
@@ -90,7 +90,10 @@ impl World {
     pub(super) fn is_work_at(&self, id: NodeId, key: &Key) -> bool {
         self.capacity() != Capacity::Unlimited
             && self.direct.is_none()
-            && self.node(id).is_some_and(|node| node.membership().plan().owns(id, key))
+            && self
+                .node(id)
+                .map(|node| node.membership().plan())
+                .is_some_and(|plan| plan.ring().owns(id, key, replicas_under(&self.config, plan)))
     }
 
     /// Whether work that reaches a node now has to wait.

@@ -284,6 +284,33 @@ fn a_queue_that_never_fills_explains_slow_requests() {
 }
 
 #[test]
+fn overload_is_named_although_the_network_is_slower_than_the_queues() {
+    let file = file("nodes = 3, timeout = '1s'", "rate = 1020, keys = 500", "")
+        .replace("capacity = 100", "capacity = 1000")
+        .replace("1ms 4ms", "40ms 100ms");
+    assert!(verdict(&file).starts_with("Overload made requests wait in queues"), "{}", verdict(&file));
+}
+
+#[test]
+fn an_overload_that_ends_within_its_first_second_is_named() {
+    let lifted = "{ at = '900ms', set = { capacity = 'off' } }";
+    assert_eq!(
+        verdict(&file("nodes = 3", "rate = 400, keys = 500", lifted)),
+        "Overload caused the failures: 3 nodes were too few for 400 requests a second."
+    );
+}
+
+#[test]
+fn a_pause_between_two_workloads_does_not_make_the_nodes_less_busy() {
+    let second = "{ at = '14s', workload = { rate = 90, for = '1s', keys = 500 } }";
+    let file = file("nodes = 3", "rate = 90, keys = 500", second);
+    let board = compared(&mut run(&file), "capacity=300", |pair| pair.marks(StageView::RING, ROOM));
+    for texts in [words(&board).join("|"), drawn("view=ring", &file, "760")] {
+        assert!((89..=91).any(|percent| texts.contains(&format!("{percent} % busy"))), "{texts}");
+    }
+}
+
+#[test]
 fn a_playing_workload_names_overload_once_it_begins() {
     let more = "{ at = '2s', workload = { rate = 150, for = '2s', keys = 500 } }";
     let run = run(&file("nodes = 5", "rate = 80, keys = 500", more));

@@ -127,7 +127,7 @@ pub(super) fn check(pair: &Pair<'_>, file: &str) -> Vec<Score> {
         let applies = if label == "Stale gets" {
             !versions_differ
         } else {
-            index < 5 || versions_differ || one_side_discards
+            index < 5 || label == "Concurrent writes discarded" || versions_differ || one_side_discards
         };
         let wanted = (applies && left + right > 0).then(|| [left, right].map(grouped));
         assert_eq!(row(label).map(|it| it.cells.clone()), wanted, "{label}: {place}");

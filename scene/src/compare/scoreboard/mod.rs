@@ -73,7 +73,7 @@ pub(super) enum Cell {
 pub(super) enum Load {
     /// The nodes have no capacity.
     Unlimited,
-    /// The share of the workload's time for which it worked, in per cent.
+    /// The share of the workload's time for which it worked, in per cent. Of workloads with pauses between them, the highest counts.
     Busy(u64),
     /// Some node was overloaded at some time.
     Overloaded,
@@ -163,8 +163,8 @@ async fn totals(sides: [Outcome<'_>; 2]) -> [Totals; 2] {
     [of_side(0).await, of_side(1).await]
 }
 
-/// Each count on both sides. Discarded writes and siblings mostly measure how much requests overlap. So they are compared only if the
-/// kind of versions differs, or if only one side discards a write.
+/// Each count on both sides. Siblings mostly measure how much requests overlap, and overwritten keys repeat the split brain. So they are
+/// compared only if the kind of versions differs, or if only one side discards a write.
 fn counts(totals: &[Totals; 2], versions_differ: bool) -> impl Iterator<Item = (Measure, [usize; 2])> {
     let both = |count: fn(&Totals) -> usize| totals.each_ref().map(count);
     let harms =
@@ -176,7 +176,8 @@ fn counts(totals: &[Totals; 2], versions_differ: bool) -> impl Iterator<Item = (
         (Measure::SiblingGets, both(|it| it.traffic.sibling_gets())),
     ];
     let are_compared = versions_differ || (discarded[0] == 0) != (discarded[1] == 0);
-    harms.into_iter().chain(of_versions.into_iter().filter(move |_| are_compared))
+    let is_shown = move |(measure, _): &(Measure, _)| are_compared || *measure == Measure::DiscardedWrites;
+    harms.into_iter().chain(of_versions.into_iter().filter(is_shown))
 }
 
 /// The row of the busiest nodes; `None` unless a side has a capacity.
@@ -187,9 +188,11 @@ fn busiest_nodes(sides: [Outcome<'_>; 2]) -> Option<Row> {
         let since = counted_since(run, counted.position);
         let has_worked = run.trace().work_between(since, counted.position).iter().next().is_some();
         let schedule = Schedule::between(run.trace(), since, counted.position).filter(|_| has_worked);
-        let loads = schedule
-            .map(|it| Busy::during(run, it.times().start..it.times().end.min(counted.at), counted.position));
-        match loads.and_then(|loads| Busy::busiest(&loads)) {
+        let stretches = schedule.iter().flat_map(Schedule::stretches);
+        let loads: Vec<Busy> = stretches
+            .flat_map(|it| Busy::during(run, it.start..it.end.min(counted.at), counted.position))
+            .collect();
+        match Busy::busiest(&loads) {
             None => Load::Unlimited,
             Some(busiest) if busiest.is_overloaded => Load::Overloaded,
             Some(busiest) => Load::Busy(busiest.percent),

@@ -21,8 +21,7 @@ const SUGGESTED_SIZES: [(f64, f64); 6] =
 
 impl Request {
     /// What an author should know before publishing the figure: what it leaves out or cuts, the labels that are not in its language,
-    /// whether the run ends before `at`, which requests go to other nodes than real clients would ask, and where a run
-    /// with the rules of Cassandra or Riak differs from that store.
+    /// whether the run ends before `at`, and where a run with the rules of Cassandra or Riak differs from that store.
     ///
     /// # Errors
     /// Why there is no such figure.

@@ -22,8 +22,8 @@ impl Overload {
 }
 
 impl Trace {
-    /// How overload made a request fail, judging by the events up to its end. `None` if it has not failed, or would have failed
-    /// without overload too.
+    /// How overload made a request fail, judging by the events up to its end. `None` if it has not failed, or lacked more
+    /// responses than were shed or late.
     #[must_use]
     pub fn overload(&self, setup: &Setup, op: &Op) -> Option<Overload> {
         let end = op.end.as_ref().filter(|_| self.work.len() > 0)?;
