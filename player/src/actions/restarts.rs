@@ -145,6 +145,9 @@ fn restart_from(deck: &mut Deck, name: &str, word: &str, file: ScenarioFile) {
             .playback
             .notify(format!("Each node needs a partition: {most} are too few for {nodes} nodes."));
     }
+    if let Err(why) = file.setup().capacity.check(file.setup().config.timeout) {
+        return deck.playback.notify(format!("Change the capacity first: {why}."));
+    }
     if *file.setup() != next_scenario(&deck.run).setup {
         let kept = deck.restart(word.to_owned(), Recording::open(file, Vec::new()));
         deck.playback.notify(format!("A new run with {name}: {word}{kept}."));

@@ -7,7 +7,7 @@ use crate::actions::{Action, clock, views};
 use crate::activity::Mode;
 use crate::history::replaced::listed;
 use crate::refusal::Refusal;
-use ringside_sim::{ConfigChange, ScenarioFile};
+use ringside_sim::{Act, ConfigChange, ScenarioFile};
 
 impl Session {
     /// The visitor's own session, while a counterexample stands in for it.
@@ -37,9 +37,11 @@ impl Session {
     fn keep_settings_of(&mut self, counterexample: &Self) {
         let own = self.tuned_config();
         let wanted = counterexample.deck.run.with_manual_settings(&own, u64::MAX);
-        let change = ConfigChange::between(&own, &wanted);
+        let capacity = counterexample.deck.run.manual_capacity().filter(|it| *it != self.tuned_capacity());
+        let change = ConfigChange { capacity, ..ConfigChange::between(&own, &wanted) };
         let setting = Setting::Named("Settings".to_owned(), listed(&change), change);
-        let kept = if wanted == own { Ok(()) } else { self.carry_out(Action::Set(setting)) };
+        let kept =
+            if wanted == own && capacity.is_none() { Ok(()) } else { self.carry_out(Action::Set(setting)) };
         if let Err(refusal) = kept {
             let why = refusal.reason().to_owned();
             self.deck
@@ -50,10 +52,13 @@ impl Session {
         }
     }
 
-    /// Whether the visitor has started a run with other fixed settings than the file's. A node that joins is no such change.
+    /// Whether the visitor has changed the network, or started a run with other fixed settings than the file's. A node that joins is
+    /// no such change.
     fn has_other_cluster(&self) -> bool {
         let [now, opened] = [self.recording().setup(), self.opened_file().setup()];
+        let mut acts = self.recording().own_acts().iter();
         now != opened && now.joiners <= opened.joiners
+            || acts.any(|placed| matches!(placed.act, Act::Network(_)))
     }
 
     /// Opens the Guarantees view. That view is about the visitor's own run, so a counterexample is left first.

@@ -38,6 +38,25 @@ fn check_that_undo_takes_them_back(session: &mut Session, stayer: &Session) -> T
 }
 
 #[test]
+fn a_capacity_returns_from_a_counterexample_and_a_network_is_said_to_stay() {
+    let back_from = |act: Act| {
+        let own = ScenarioFile::parse("ringside = 2\ncluster = { r = 1, w = 1 }").expect("it is valid");
+        let mut session = Session::open(own, Vec::new());
+        let change = ringside_player::Action::Act(act).into();
+        for intent in [Intent::Counterexample(stale_read().0, None), change, Intent::Guarantees] {
+            session.handle(intent).expect("it is possible");
+        }
+        session
+    };
+    let capacity = ringside_sim::Capacity::of(300);
+    let set = Act::Set(ringside_sim::ConfigChange { capacity: Some(capacity), ..Default::default() });
+    assert_eq!(back_from(set).tuned_capacity(), capacity);
+    let loss = Some(ringside_sim::Ratio { numerator: 1, denominator: 10 });
+    let lossy = back_from(Act::Network(ringside_sim::NetworkChange { loss, ..Default::default() }));
+    assert!(lossy.status().contains("applied only to the counterexample"), "{}", lossy.status());
+}
+
+#[test]
 fn the_settings_that_were_changed_in_a_counterexample_return_with_the_visitor() {
     let cluster = "ringside = 2\ncluster = { r = 1, w = 1, quorum = 'sloppy' }";
     let mut start = bookmark("", cluster);

@@ -4,6 +4,7 @@ use crate::common::{Visit, put, workbench};
 use crate::sandbox;
 use ringside_core::NodeId;
 use ringside_player::{Action, Intent, Restart, Seek, Session, Setting, sites};
+use ringside_sim::preset::Store;
 use ringside_sim::{Act, ClientRouting, NetworkChange, Ratio, ScenarioFile, Setup};
 
 #[test]
@@ -124,4 +125,13 @@ fn only_new_datacenters_make_clients_stay_in_them() {
     .unwrap();
     let mut opened = Session::open(file, Vec::new());
     assert_eq!(restart(&mut opened, datacenters(|setup| sites::racks(setup, 2))), ClientRouting::Any);
+}
+
+#[test]
+fn a_preset_whose_timeout_is_too_short_for_the_capacity_is_refused() {
+    let file = ScenarioFile::parse("ringside = 2\ncluster = { preset = 'riak', capacity = 10 }").unwrap();
+    let mut session = Session::open(file.clone(), Vec::new());
+    session.send(Action::Restart(Restart::Preset(Store::Dynamo, "Dynamo")));
+    assert_eq!(*session.recording().file(), file);
+    assert!(session.status().contains("capacity = 10 allows fewer than"), "{}", session.status());
 }
