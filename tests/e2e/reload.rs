@@ -49,20 +49,41 @@ fn loading_the_page_again_brings_the_run_back_with_what_was_chosen() {
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn a_lesson_goes_on_with_its_answers_and_steps() {
-    let visit = Visit::to("#s=stale-read&stage=story");
-    let page = &visit.page;
-    let lesson = page.region("Lesson");
-    page.press(keys::PAGE_DOWN);
-    page.status().wait_text("Step 1 of 4");
-    page.press(keys::PAGE_DOWN);
-    page.status().wait_text("There is a question");
-    page.execute("document.querySelector('.lesson .choice').click()", &[]);
-    page.wait_until("it is answered", "document.querySelector('.lesson .choice[aria-pressed=true]')");
-    let text = lesson.text();
-    page.reload();
-    lesson.wait_text("step 2 of");
-    assert_eq!(lesson.text(), text);
-    page.assert_no_errors();
+    for fragment in ["#s=stale-read&stage=story", "#topic=stale-read"] {
+        let visit = Visit::to(fragment);
+        let page = &visit.page;
+        let lesson = page.region("Lesson");
+        page.press(keys::PAGE_DOWN);
+        page.status().wait_text("Step 1 of 4");
+        page.press(keys::PAGE_DOWN);
+        page.status().wait_text("There is a question");
+        page.execute("document.querySelector('.lesson .choice').click()", &[]);
+        page.wait_until("it is answered", "document.querySelector('.lesson .choice[aria-pressed=true]')");
+        let text = lesson.text();
+        page.reload();
+        lesson.wait_text("step 2 of");
+        assert_eq!(lesson.text(), text);
+        page.assert_no_errors();
+    }
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn the_playground_outlasts_a_reload_in_the_course_or_an_example() {
+    for away in ["#lessons", "#s=stale-read"] {
+        let visit = Visit::to("#s=sandbox");
+        let page = &visit.page;
+        let before = visit.ask("Put");
+        page.execute("location.hash = '#topic=cap'", &[]);
+        page.region("Lesson").wait();
+        page.execute("location.hash = arguments[0]", &[json!(away)]);
+        page.region("Lesson").wait_gone();
+        page.reload();
+        page.back();
+        page.back();
+        visit.wait_moment("the visitor's run", |now| now.event == before.event);
+        page.assert_no_errors();
+    }
 }
 
 #[test]

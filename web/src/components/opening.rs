@@ -23,11 +23,14 @@ pub(super) fn first_navigation() -> Navigation {
 }
 
 /// The initial session and UI state: those of the saved visit, or what the URL asks for.
-pub(super) fn first(mut visit: Option<Visit>) -> (Handle, Ui) {
+pub(super) fn first(saved: Option<(Visit, Option<Visit>)>) -> (Handle, Ui) {
+    let (mut visit, left) = saved.unzip();
     let resumed = visit.as_mut().and_then(Visit::session);
     let is_lost = visit.is_some() && resumed.is_none();
-    // In a lesson that the URL names, the saved run is the one that the visitor has left for it.
-    let covers_saved_run = resumed.is_some() && lesson_link::is_asked(&fragment());
+    // In a lesson that the URL names, release 0.1 has saved only the run that the visitor had left for it.
+    let covers_saved_run = resumed.as_ref().is_some_and(|(session, _)| {
+        lesson_link::is_asked(&fragment()) && session.name() != asked().0.link.name.as_deref()
+    });
     let (session, intents) = resumed.unwrap_or_else(|| {
         let (bookmark, notice) = asked();
         let lost =
@@ -43,6 +46,9 @@ pub(super) fn first(mut visit: Option<Visit>) -> (Handle, Ui) {
     });
     let handle = Handle::new(session);
     handle.keep_still(media(STILL));
+    if let Some((session, intents)) = left.flatten().and_then(|mut left| left.session()) {
+        handle.keep(session, intents);
+    }
     intents.into_iter().for_each(|intent| handle.send(intent));
     if covers_saved_run {
         open_asked(&handle);

@@ -38,12 +38,21 @@ impl Handle {
         true
     }
 
-    /// Calls `look` with the kept session that the visitor has left last, apart from the course; `None` if there is none.
-    pub(crate) fn with_run_before_lessons<T>(&self, look: impl FnOnce(&Session) -> T) -> Option<T> {
+    /// Keeps a session that the visitor had left before a reload. `intents` take it to where it was.
+    pub(crate) fn keep(&self, mut session: Session, intents: Vec<Intent>) {
+        session.reduce_motion(self.0.still.get());
+        intents.into_iter().for_each(|intent| tell(&mut session, intent));
+        self.0.kept.borrow_mut().push(session);
+    }
+
+    /// Calls `look` with the kept session that the visitor has left last, apart from the course; `None` if there is none. Their own
+    /// work takes precedence over an example that they have only watched.
+    pub(crate) fn with_left_run<T>(&self, look: impl FnOnce(&Session) -> T) -> Option<T> {
         let is_of_course = |session: &&Session| {
             session.name().is_some() && (session.lesson().is_some() || session.challenge().is_some())
         };
-        self.0.kept.borrow().iter().rfind(|session| !is_of_course(session)).map(look)
+        let is_own_work = |session: &&Session| session.is_touched() || session.name().is_none();
+        self.0.kept.borrow().iter().filter(|session| !is_of_course(session)).max_by_key(is_own_work).map(look)
     }
 
     /// Closes the counterexample on the stage and returns to the visitor's own run. Returns whether there was one to close.

@@ -13,6 +13,8 @@ use yew::prelude::*;
 
 /// The session storage key, which static/first.js also reads. The same string marks a history entry, as its `history.state`.
 const NAME: &str = "ringside-visit";
+/// The key of the run that the visitor has left for the current one, such as the playground for a lesson.
+const LEFT: &str = "ringside-left-visit";
 /// The visit is saved once no further action has followed for this many milliseconds.
 const SOON: u32 = 500;
 
@@ -45,13 +47,24 @@ fn mark(window: &Window) {
     }
 }
 
-/// The saved visit, if the page should resume it. It is removed from storage, so that a run that crashes the page does so only once.
-pub(crate) fn saved_visit() -> Option<Visit> {
+/// The saved visit, if the page should resume it, and the run that was left for it. They are removed from storage, so that a run
+/// that crashes the page does so only once.
+pub(crate) fn saved_visit() -> Option<(Visit, Option<Visit>)> {
     let (window, store) = place()?;
-    let visit = Visit::read(&store.get_item(NAME).ok()??);
-    // Storage that was just read does not refuse a removal.
-    let _ = store.remove_item(NAME);
-    visit.goes_on(&window.location().hash().ok()?, is_marked(&window)).then_some(visit)
+    let [visit, left] = [NAME, LEFT].map(|name| {
+        let text = store.get_item(name).ok()??;
+        // Storage that was just read does not refuse a removal.
+        let _ = store.remove_item(name);
+        Some(Visit::read(&text))
+    });
+    let address = window.location().hash().ok()?;
+    let visit = visit.filter(|visit| visit.goes_on(&address, is_marked(&window)))?;
+    // A lesson has a URL of its own, so the page's bare URL leads to the run before it.
+    let has_left_lesson = lesson_link::is_asked(&visit.address) && address != visit.address;
+    Some(match left {
+        Some(left) if has_left_lesson => (left, Some(visit)),
+        left => (visit, left),
+    })
 }
 
 /// Saves the current visit.
@@ -61,12 +74,14 @@ fn keep(page: &Page) {
     let crashed = root.and_then(|root| root.get_attribute("data-state")).as_deref() == Some("failed");
     let kept = !crashed
         && window.location().hash().is_ok_and(|address| {
-            // Save the visitor's own run rather than a counterexample, which can be found again, or a lesson that the URL names.
-            let write = |own: &Session| visit::write(own, &page.ui, &address);
-            let before = lesson_link::is_asked(&address).then(|| page.handle.with_run_before_lessons(write));
-            let session = page.session();
-            let text = before.flatten().unwrap_or_else(|| write(session.set_aside().unwrap_or(&session)));
-            store.set_item(NAME, &text).is_ok()
+            // Save the visitor's own run rather than a counterexample, which can be found again.
+            let write = |it: &Session| visit::write(it.set_aside().unwrap_or(it), &page.ui, &address);
+            let is_saved = store.set_item(NAME, &write(&page.session())).is_ok();
+            if page.handle.with_left_run(write).is_none_or(|left| store.set_item(LEFT, &left).is_err()) {
+                // An older one must not stand in for it. A removal is never refused.
+                let _ = store.remove_item(LEFT);
+            }
+            is_saved
         });
     if kept {
         mark(&window);

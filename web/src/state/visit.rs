@@ -2,11 +2,11 @@
 //! brings them back.
 
 use super::route::Route;
-use super::{ClusterTab, Panel, Tab, ThemeChoice, Ui, share};
+use super::{ClusterTab, Panel, Tab, ThemeChoice, Ui, lesson_link, share};
 use ringside_core::{Key, NodeId, RequestId};
 use ringside_player::clock::Speed;
 use ringside_player::units::Unit;
-use ringside_player::{Answer, Answers, Intent, Past, Sender, Session, Via};
+use ringside_player::{Answer, Answers, Bookmark, Intent, Past, Sender, Session, Via};
 use ringside_scene::{Hues, StageView};
 use ringside_sim::MessageId;
 use ringside_sim::vocabulary::{LEVELS, level_name};
@@ -69,6 +69,11 @@ impl Visit {
             notice.is_none().then_some(bookmark)
         };
         let mut bookmark = open(&self.run)?;
+        let lesson = lesson_link::is_asked(&self.address).then(|| open(&self.address)).flatten();
+        if let Some(lesson) = lesson.filter(|lesson| is_told_by(&bookmark, lesson)) {
+            bookmark = lesson;
+            self.actions.clear();
+        }
         bookmark.key = self.key.clone().or(bookmark.key);
         bookmark.view = bookmark.view.or(self.view);
         // In visits saved by earlier releases, a selected key stands for a lookup of the typed key.
@@ -102,6 +107,14 @@ impl Visit {
     pub(crate) fn goes_on(&self, address: &str, again: bool) -> bool {
         !self.run.is_empty() && (address.len() <= 1 || again && address == self.address)
     }
+}
+
+/// Whether the URL of a lesson restores its saved run better than the run's own link does. The URL has the stop and the choices, and
+/// only the link has the manual actions. At the last stop, the figure needs the former.
+fn is_told_by(saved: &Bookmark, url: &Bookmark) -> bool {
+    let stops = url.link.file.scenario().lesson.as_ref().map_or(0, |lesson| lesson.stops.len());
+    let is_last_stop = url.stop.is_some_and(|stop| stop + 1 >= stops);
+    saved.link.name == url.link.name && (saved.link.acts.is_empty() || url.tune.is_some() || is_last_stop)
 }
 
 /// The visit as text. `address` is the fragment of the page's URL.
