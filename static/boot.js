@@ -177,6 +177,6 @@ try {
   state.state = "running";
   await import(`./focus.js${version}`);
 } catch (error) {
-  tell("Ringside could not start here. It needs a browser with WebAssembly, from 2022 or later; reloading may help.");
+  tell("Ringside could not start here. It needs a current browser with WebAssembly; reloading may help.");
   throw error;
 }

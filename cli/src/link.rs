@@ -65,7 +65,8 @@ pub(crate) fn unlink(UnlinkOptions { link }: &UnlinkOptions) -> Result<ExitCode,
 /// The scenario of a link. Manual actions become steps.
 fn scenario(text: &str) -> Result<ScenarioFile, Failure> {
     let fragment = copied::fragment(text);
-    let named = fragment.split('&').find_map(|part| part.strip_prefix("s="));
+    let named =
+        fragment.split('&').find_map(|part| part.strip_prefix("s=").or_else(|| part.strip_prefix("topic=")));
     if let Some(name) = named {
         let file = builtin(name).ok_or_else(|| {
             let name: String = name.chars().take(40).flat_map(char::escape_debug).collect();

@@ -12,12 +12,15 @@ import { sentence } from "./warnings.js";
 /** A large run that works for longer than this many ms without a pause gets a still, not a player. */
 const HEAVY = 120;
 
+/** The id of a workload's request, which has no `via` to change. */
+const OF_WORKLOAD = /^load\d+-/;
+
 /**
  * Explains a failure that authors seldom intend.
  * @param {EditorCluster} cluster
  */
 function advice(cluster) {
-  const refused = cluster.isLarge() ? undefined : cluster.ops().find(({ via, error }) => error?.endsWith(`node ${via} is down`));
+  const refused = cluster.isLarge() ? undefined : cluster.ops().find(({ id, via, error }) => !OF_WORKLOAD.test(id) && error?.endsWith(`node ${via} is down`));
   return refused && `The ${refused.kind} went to ${refused.via}, which is down. To ask another node, give it via = "NODE".`;
 }
 

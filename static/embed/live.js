@@ -286,6 +286,7 @@ class Run {
  */
 async function read(code, { name, source = `#s=${name}`, text }, seed) {
   const isFile = text === undefined && !source.includes("#");
+  if (isFile && !URL.canParse(source, document.baseURI)) throw new Error(`src: "${source}" is not a URL. Give the path of a scenario file.`);
   const url = isFile ? new URL(source, document.baseURI) : undefined;
   const bytes = url && new Uint8Array(await (await fetched(url)).arrayBuffer());
   let scenario = text ?? (isFile ? "" : source.slice(source.indexOf("#")));

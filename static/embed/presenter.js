@@ -246,7 +246,7 @@ export class Presenter {
 
   /** @param {AbortSignal} signal */
   async #start(signal) {
-    if (!globalThis.WebAssembly) throw new Error("The simulator could not start here. It needs a browser with WebAssembly, from 2022 or later.");
+    if (!globalThis.WebAssembly) throw new Error("The simulator could not start here. It needs a current browser with WebAssembly.");
     try {
       const live = await this.#options.start(this.#host(signal));
       if (signal.aborted) live.close();

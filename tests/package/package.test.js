@@ -150,6 +150,19 @@ step = [{ drop = { kind = "write", to = "C" } }, { put = { key = "cart", value =
   assert.deepEqual([status, checked("ONE: r=1; ALL: r=3", "milk").status, checked("ALL: r=3; ONE: r=1", "eggs").status], [1, 0, 0]);
 });
 
+test("check tests the seed that a figure has", () => {
+  const story = (seed) => `ringside = 2
+seed = ${seed}
+cluster = { nodes = 2, n = 2, w = 2, quorum = "strict", gossip = "off" }
+network = { loss = "30%" }
+step = [{ put = { id = "p", key = "cart", value = "eggs", via = "A" } }]
+expect = [{ op = "p", outcome = "ok" }]`;
+  const status = (text) => run("check", write("seeded.toml", text)).status;
+  const seeds = [1, 2, 3, 4, 5, 6];
+  const [good, bad] = [0, 1].map((wanted) => seeds.find((seed) => status(story(seed)) === wanted));
+  assert.deepEqual([status(`#:player seed=${bad}\n${story(good)}`), status(`#:player seed=${good}\n${story(bad)}`)], [1, 0]);
+});
+
 test("a file that is neither UTF-8 nor marked as UTF-16 is an error, unless it has no scenario", () => {
   const encodings = { latin1: (text) => Buffer.from(text, "latin1"), unmarked: (text) => Buffer.from(text, "utf16le") };
   for (const [name, encoded] of Object.entries(encodings)) {

@@ -22,15 +22,14 @@ pub struct ScenarioFile(Recording);
 
 #[wasm_bindgen]
 impl ScenarioFile {
-    /// Parses the bytes of a file.
+    /// Parses the bytes of a file. A `seed` in its `#:player` lines replaces its own, as in its figure.
     ///
     /// # Errors
     /// The first mistake, after `LINE:COLUMN: ` if it has a position.
     #[wasm_bindgen(constructor)]
     pub fn new(bytes: &[u8]) -> Result<Self, JsError> {
-        let scenario =
-            ringside_sim::ScenarioFile::from_bytes(bytes).map_err(|error| thrown(error.to_string()))?;
-        Ok(Self(Recording::open(scenario, Vec::new())))
+        let Figure(request, run) = Figure::new(bytes)?;
+        Ok(Self(Recording::open(request.seeded(run.file()), Vec::new())))
     }
 
     /// Whether `Cluster` opens this text as a link.
@@ -115,7 +114,9 @@ impl Figure {
     #[wasm_bindgen(constructor)]
     pub fn new(bytes: &[u8]) -> Result<Self, JsError> {
         let (request, scenario) = Request::of_file(bytes).map_err(|error| thrown(error.to_string()))?;
-        Ok(Self(request, ScenarioFile::new(scenario)?.0))
+        let file =
+            ringside_sim::ScenarioFile::from_bytes(scenario).map_err(|error| thrown(error.to_string()))?;
+        Ok(Self(request, Recording::open(file, Vec::new())))
     }
 
     /// Sets an option of the command.

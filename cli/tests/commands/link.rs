@@ -33,6 +33,11 @@ fn every_built_in_scenario_goes_there_and_back() {
 }
 
 #[test]
+fn the_link_of_a_lesson_gives_its_scenario() {
+    assert_eq!(printed(&["unlink", "https://x.org/#topic=cap&stop=2"]), printed(&["unlink", "#s=cap"]));
+}
+
+#[test]
 fn a_scenario_of_one_s_own_is_carried_as_a_whole() {
     let own = file("tests/scenarios/zones/distinct-zones-come-first.toml");
     let link = printed(&["link", &own, "--base", "https://example.org/ringside/"]);

@@ -34,5 +34,5 @@ export function lacking(cluster, attribute) {
 function remedy(attribute) {
   if (attribute("figure")) return "`figure` fixes its height; remove it, and draw its still with `copy --stills`";
   if (attribute("height")) return "remove `height`, so that the story decides it";
-  return "it can grow only with up to 8 nodes, 3 clients, 6 requests and 12 steps, and keys and values of 40 characters";
+  return "it can grow only without a workload, with up to 8 nodes, 3 clients, 6 requests, 12 keys and 12 steps, and keys and values of 40 characters";
 }

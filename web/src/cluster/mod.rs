@@ -85,6 +85,8 @@ impl Cluster {
             dropped: Dropped::default(),
             violations: RefCell::default(),
         };
+        // In the link of a lesson, `tune` has the choices in its last figure, which a player does not offer.
+        let tune = tune.filter(|_| cluster.session.recording().scenario().lesson.is_none());
         tune.map_or(Ok(()), |tune| cluster.send(Action::TuneAll(tune)))
             .map_err(|why| format!("tune: {why}"))?;
         versus.map_or(Ok(()), |versus| cluster.begin_comparison(&versus)).map(|()| cluster)
@@ -325,7 +327,11 @@ impl Cluster {
     /// The settings in force, by the keys of `[cluster]`.
     pub(crate) fn config(&self) -> Map<String, Json> {
         let now = self.session.snapshot();
-        ringside_report::settings(self.session.recording().file(), &now.config, now.capacity)
+        let mut settings =
+            ringside_report::settings(self.session.recording().file(), &now.config, now.capacity);
+        // A report leaves out the default of format 1, but settings without a format open with that of format 2.
+        settings.entry("coordinator").or_insert_with(|| "replica".into());
+        settings
     }
 
     /// Changes settings from here on. Settings that are in force already are ignored.

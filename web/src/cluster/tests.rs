@@ -20,6 +20,18 @@ fn told(value: impl serde::Serialize) -> Json {
 }
 
 #[test]
+fn the_link_of_a_lesson_opens_with_a_reader_s_choices() {
+    open("#topic=quorum-overlap&tune=r=2+w=1&stop=5");
+}
+
+#[test]
+fn the_settings_of_a_cluster_open_one_with_the_same_coordinators() {
+    let config = open("ringside = 1").config();
+    let again = open(&Json::Object(config.clone()).to_string());
+    assert_eq!(again.config(), config);
+}
+
+#[test]
 fn a_put_is_read_back() {
     let mut cluster = open(r#"{"nodes": 5, "n": 3, "r": 2, "w": 2, "seed": 7}"#);
     let put = cluster.ask("put", "cart", options(json!({ "value": "milk", "via": "A" }))).unwrap();

@@ -105,7 +105,9 @@ impl Cluster {
                 let picked = tuning.tuner().position(number).map(|position| placed(what, position));
                 // Ignore a position that another node occupies, rather than fail, so that the slider can move past it.
                 let is_free = |pick: &Pick| tuning.tuner().with(tuning.choices(), [pick.clone()]).is_ok();
-                return Some(picked.map(|pick| Intent::Choose(pick.filter(is_free).into_iter().collect())));
+                return Some(
+                    picked.map(|pick| Intent::Choose(Some(pick).filter(is_free).into_iter().collect())),
+                );
             }
             ["node", name] => tuning.tuner().node(name).map(|node| tuning.toggled(node)).transpose()?,
             _ => return None,
@@ -187,10 +189,10 @@ fn name_of<'a>(run: &'a Recording, what: &'a Movable) -> &'a str {
     }
 }
 
-fn placed(what: Movable, position: u64) -> Option<Pick> {
+fn placed(what: Movable, position: u64) -> Pick {
     match what {
-        Movable::Key(key) => Some(Pick::Key(key, position)),
-        Movable::Node(node) => Some(Pick::Token(node, position)),
+        Movable::Key(key) => Pick::Key(key, position),
+        Movable::Node(node) => Pick::Token(node, position),
     }
 }
 
