@@ -18,8 +18,8 @@ pub struct Span(u64);
 pub struct Now {
     /// The monotonic clock, used for timers. Must never go backwards.
     pub mono: Time,
-    /// The wall clock, used only to timestamp writes for last-write-wins and clock truncation. It may show a time
-    /// [before the origin](Time::from_signed_micros).
+    /// The wall clock, used only for the timestamps of last-write-wins, the grace periods that count from them, and clock truncation.
+    /// It may show a time [before the origin](Time::from_signed_micros).
     pub wall: Time,
 }
 

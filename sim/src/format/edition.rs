@@ -34,8 +34,7 @@ impl Edition {
         }
     }
 
-    /// The version to write a file in: the one whose default `coordinator` matches `setup`, so that the key can be left out. A
-    /// file that came from an earlier release thus stays readable by that release.
+    /// The version to write a file in: the one whose default `coordinator` matches `setup`, so that the key can be left out.
     pub(super) fn for_writing(setup: &Setup) -> Self {
         if setup.config.any_node_coordinates() { Self::Second } else { Self::First }
     }
