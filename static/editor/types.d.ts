@@ -110,7 +110,7 @@ export interface Order {
 
 export interface EditorCluster extends Cluster {
   stepMoment(text: string, step: number): string | undefined;
-  ops(): { kind: string; via: string; error?: string | null }[];
+  ops(): { id: string; kind: string; via: string; error?: string | null }[];
   challengeAdvice(): string | undefined;
   isLarge(): boolean;
   viewName(asked: string | undefined): string;

@@ -70,14 +70,14 @@ fn a_lesson_goes_on_with_its_answers_and_steps() {
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn the_playground_outlasts_a_reload_in_the_course_or_an_example() {
-    for away in ["#lessons", "#s=stale-read"] {
+    for (away, title) in [("#lessons", "Lessons"), ("#s=stale-read", "Stale reads")] {
         let visit = Visit::to("#s=sandbox");
         let page = &visit.page;
         let before = visit.ask("Put");
         page.execute("location.hash = '#topic=cap'", &[]);
         page.region("Lesson").wait();
         page.execute("location.hash = arguments[0]", &[json!(away)]);
-        page.region("Lesson").wait_gone();
+        page.wait_until("it is open", &format!("document.title.includes('{title}')"));
         page.reload();
         page.back();
         page.back();

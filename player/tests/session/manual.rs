@@ -97,8 +97,8 @@ fn an_action_on_a_node_that_does_not_exist_is_refused() {
 fn a_playground_with_only_preloaded_data_has_no_opening() {
     let mut bookmark = ringside_player::Bookmark::default();
     bookmark.link.name = Some(ringside_sim::scenario::PLAYGROUND.to_owned());
-    bookmark.link.file = ringside_sim::ScenarioFile::parse("ringside = 2\ndata = { hat = 'red' }").unwrap();
-    let mut session = ringside_player::Session::of_bookmark(&bookmark, ringside_player::Past::default());
+    bookmark.link.file = ScenarioFile::parse("ringside = 2\ndata = { hat = 'red' }").unwrap();
+    let mut session = Session::of_bookmark(&bookmark, ringside_player::Past::default());
     session.send(Intent::Resume(Box::new(bookmark)));
     assert!(!session.is_touring());
     assert_eq!(session.position(), 0);
