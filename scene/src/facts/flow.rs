@@ -9,6 +9,7 @@ use super::load::{Schedule, load_duration, scripted_playing_time};
 use super::probe::is_probe;
 use super::transit::part;
 use crate::View;
+use ringside_core::order::sort;
 use ringside_core::{Kind, Span, Time};
 use ringside_sim::trace::{Loss, Travel};
 use ringside_sim::{MessageId, MessageRecord, Op};
@@ -140,7 +141,7 @@ impl Flow {
                 .is_some_and(|it| it.sent_at <= view.position && is_shown(it))
         };
         let mut all: Vec<Cargo> = BACKGROUND.into_iter().filter(is_sent).map(|(_, cargo, _)| cargo).collect();
-        all.sort_unstable();
+        sort(&mut all);
         all.dedup();
         all
     }

@@ -12,7 +12,7 @@ use crate::model::scenario::{Expectation, Expected};
 use crate::model::setup::Setup;
 use crate::recording::Recording;
 use crate::support::lists::list;
-use ringside_core::order::by_number;
+use ringside_core::order::{by_number, sort};
 use ringside_core::{Key, NodeId};
 
 /// The result of checking one expectation.
@@ -217,7 +217,7 @@ fn quoted_list(values: &[String]) -> String {
 
 fn in_order(values: &[String]) -> Vec<String> {
     let mut values: Vec<&str> = values.iter().map(String::as_str).collect();
-    values.sort_unstable();
+    sort(&mut values);
     values.into_iter().map(str::to_owned).collect()
 }
 

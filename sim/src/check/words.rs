@@ -5,6 +5,7 @@ pub use crate::support::lists::list;
 use super::history::{Get, History};
 use crate::history::trace::{Failure, Op, OpKind};
 use crate::model::setup::Setup;
+use ringside_core::order::sort;
 use ringside_core::{Actor, Dot, NodeId, Siblings, Unwilling, VersionVector};
 use std::sync::Arc;
 
@@ -73,7 +74,7 @@ pub fn nodes(setup: &Setup, nodes: &[NodeId]) -> String {
 #[must_use]
 pub fn values(returned: &Siblings) -> Vec<String> {
     let mut values: Vec<&str> = returned.values().map(|value| value.as_str()).collect();
-    values.sort_unstable();
+    sort(&mut values);
     values.into_iter().map(str::to_owned).collect()
 }
 

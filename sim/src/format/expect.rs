@@ -9,7 +9,7 @@ use crate::model::scenario::{Expectation, Expected};
 use crate::model::vocabulary::names;
 use crate::support::spelling::read::{Item, Read, Table};
 use crate::support::spelling::text::{listed, meant, quoted, same_word};
-use ringside_core::order::by_number;
+use ringside_core::order::{by_number, sort};
 
 /// The most expectations of a scenario.
 pub(crate) const MAX_EXPECTATIONS: usize = 10_000;
@@ -177,6 +177,6 @@ fn values(item: &Item<'_>) -> Read<Vec<String>> {
     let elements = item.list(wanted)?;
     let mut values: Vec<&str> =
         elements.iter().map(|element| element.content("a text")).collect::<Read<_>>()?;
-    values.sort_unstable();
+    sort(&mut values);
     Ok(values.into_iter().map(str::to_owned).collect())
 }

@@ -7,6 +7,7 @@ use super::text;
 use crate::package::Figure;
 use crate::state::offer::Offer;
 use js_sys::{Array, Error};
+use ringside_core::order::sort;
 use ringside_scene::charts::{self, Predicted, TRIALS, micros};
 use ringside_sim::predict::{Grid, Model};
 use ringside_sim::trace::OpKind;
@@ -175,7 +176,7 @@ fn summarise<'a>(recording: &'a Recording, op: &'a Op) -> OpSummary<'a> {
     let returned = end.and_then(|end| end.returned.as_ref()).filter(|_| matches!(op.kind, OpKind::Get));
     let mut values: Vec<&str> =
         returned.map(|found| found.values().map(ringside_core::Value::as_str).collect()).unwrap_or_default();
-    values.sort_unstable();
+    sort(&mut values);
     OpSummary {
         id: &op.id,
         client: &op.client,

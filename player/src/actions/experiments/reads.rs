@@ -2,6 +2,7 @@
 
 use super::recipes::{await_fallbacks, connected_replicas, lose_writes, needs_two, running_replicas};
 use super::rehearsal::Rehearsal;
+use ringside_core::order::by_number;
 use ringside_core::{Key, Kind, NodeId, ReadRepair, RequestId};
 use ringside_sim::race::{Race, Timing};
 use ringside_sim::{Act, Snapshot};
@@ -83,7 +84,9 @@ pub(super) fn read_repair(rehearsal: &mut Rehearsal, key: &Key) -> Result<(), St
         [via, ref others @ ..] if reads_only_needed && !others.is_empty() => {
             // Such a get repairs only what it reads: its own datacenter first, and there possibly the replicas that have been fast.
             let mut others = others.to_vec();
-            others.sort_by_key(|node| rehearsal.setup().centre(*node) != rehearsal.setup().centre(via));
+            by_number(&mut others, |node| {
+                (rehearsal.setup().centre(*node) != rehearsal.setup().centre(via)).into()
+            });
             (via, others)
         }
         [via, .., stale] => (via, vec![stale]),

@@ -2,6 +2,7 @@
 
 use crate::run::Run;
 use ringside_core::Key;
+use ringside_core::order::by_number;
 use ringside_sim::ScenarioFile;
 use std::cmp::Reverse;
 
@@ -19,7 +20,7 @@ pub(super) fn in_widest_range(run: &Run, file: &ScenarioFile, name: &str, key: &
     let origin = options.to_whole(ring.position(key));
     let mut starts: Vec<u64> =
         ring.tokens().iter().map(|token| options.to_whole(token.position)).chain(placed).collect();
-    starts.sort_unstable_by_key(|start| (start + size - origin) % size);
+    by_number(&mut starts, |start| (start + size - origin) % size);
     starts.dedup();
     let ends = starts.iter().cycle().skip(1);
     let halved = starts.iter().zip(ends).filter_map(|(start, end)| {

@@ -16,6 +16,7 @@ use crate::facts::answer::races_with_later_write;
 use crate::facts::tally::{Mishap, Response, Tally};
 use crate::narration::{label, text};
 use ringside_core::NodeId;
+use ringside_core::order::inserted;
 use ringside_sim::Op;
 use siblings::Listed;
 use std::collections::BTreeMap;
@@ -127,12 +128,12 @@ impl Table {
         let said = Said::all(view, request, &own, &nodes, staging.hidden, listed);
         let note = replies::restart_note(view, &own, &nodes, &said);
         let mishap = |node: &NodeId| Some((*node, mishap(view, request, own.mishap(view, request, *node)?)));
-        let mishaps = nodes.iter().filter_map(mishap).filter(|(_, word)| !word.is_empty()).collect();
+        let mishaps = inserted(nodes.iter().filter_map(mishap).filter(|(_, word)| !word.is_empty()));
         // A replica must not seem to have two fallbacks in the get.
         let of_write = earlier.iter().flat_map(|(_, tally)| &tally.fallbacks);
         let of_write = of_write.filter(|it| own.fallbacks.iter().all(|own| own.owner != it.owner));
         let fallbacks = of_write.chain(&own.fallbacks).filter(|it| !own.replicas.contains(&it.node));
-        let owners = fallbacks.map(|it| (it.node, it.owner)).collect();
+        let owners = inserted(fallbacks.map(|it| (it.node, it.owner)));
         Some(Self { nodes, requests, said, mishaps, owners, note, shows_overlap: !view.selection.quiz })
     }
 

@@ -10,6 +10,7 @@ use crate::views::rail::Rail;
 use crate::{Size, View};
 use ringside_core::Key;
 use ringside_core::merkle::Shape;
+use ringside_core::order::sort;
 use ringside_sim::tuning::Knob;
 
 /// The most leaves of a tree that is drawn whole.
@@ -92,7 +93,7 @@ impl Mirror {
         let requests = view.trace().requests().iter().rev().take(if self.has_track { SEARCHED } else { 0 });
         let writes = requests.filter(|op| op.kind.is_write() && view.shows(op));
         let mut keys: Vec<&Key> = writes.map(|op| &op.key).collect();
-        keys.sort_unstable();
+        sort(&mut keys);
         keys.dedup();
         keys
     }

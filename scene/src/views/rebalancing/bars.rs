@@ -14,6 +14,7 @@ use crate::story::Scene;
 use crate::views::Disc;
 use crate::views::split::{bar_disc, bar_label};
 use ringside_core::Key;
+use ringside_core::order::sort;
 use ringside_sim::ScenarioFile;
 use ringside_sim::tuning::Knob;
 
@@ -223,7 +224,7 @@ impl Rows<'_> {
 
 fn all_keys(view: &View<'_>) -> usize {
     let mut keys: Vec<&Key> = view.trace().ops().iter().map(|op| &op.key).collect();
-    keys.sort_unstable();
+    sort(&mut keys);
     keys.dedup();
     keys.len()
 }

@@ -10,6 +10,7 @@ use crate::facts::descent::complement;
 use crate::facts::filler;
 use crate::views::common::dial::Dial;
 use ringside_core::Key;
+use ringside_core::order::inserted;
 use std::collections::BTreeMap;
 use std::f64::consts::{PI, TAU};
 use std::ops::Range;
@@ -53,7 +54,7 @@ impl Belt {
         let keys = Some(filler::keys(view.recording)).filter(|keys| keys.len() <= MOST_DOTS);
         let kept = keys.into_iter().flatten().filter(|key| view.snapshot.copies(key).next().is_some());
         let dots = kept.map(|key| ((view.position_of(key), key.clone()), Dot::Quiet));
-        Self { dots: dots.collect(), ..Self::default() }
+        Self { dots: inserted(dots), ..Self::default() }
     }
 
     /// Gives these keys a dot, or a sample of them if they are many.

@@ -15,6 +15,7 @@ use crate::views::common::node;
 use crate::{Size, View};
 use groups::{Grid, datacenters, involved_nodes, place_racks};
 use ringside_core::NodeId;
+use ringside_core::order::inserted;
 use std::collections::BTreeMap;
 
 /// The layout of the Datacenters view: the positions and sizes of its datacenters, racks, nodes and clients.
@@ -112,7 +113,7 @@ impl<'a> Floor<'a> {
             None => floor.place_sites(view),
         }
         floor.size_discs(view);
-        floor.places = floor.racks().flat_map(|rack| floor.centres(rack)).collect();
+        floor.places = inserted(floor.racks().flat_map(|rack| floor.centres(rack)));
         (floor.slots, floor.omitted_clients) = slots::place(view, &floor, clients);
         floor.obstacles = floor.find_obstacles();
         floor

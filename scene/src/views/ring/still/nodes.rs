@@ -16,6 +16,7 @@ use crate::views::common::values::Values;
 use crate::views::common::{beliefs, labels, node, part, places};
 use crate::views::ring::work::Work;
 use ringside_core::NodeId;
+use ringside_core::order::inserted;
 use ringside_sim::trace::OpKind;
 use ringside_sim::{NodeState, Op};
 use std::collections::BTreeMap;
@@ -34,7 +35,7 @@ pub(super) fn allot_labels<'a>(
         view.snapshot.nodes.iter().filter_map(|node| Some((node.id, node.hints.of_key(key).next()?.0)));
     let coming =
         staging.request.into_iter().flat_map(|op| &op.hinted).map(|(hint, _)| (hint.holder, hint.owner));
-    let hints: BTreeMap<NodeId, NodeId> = kept.chain(coming).collect();
+    let hints: BTreeMap<NodeId, NodeId> = inserted(kept.chain(coming));
     let mut holders = view.snapshot.owners(key);
     holders.retain(|node| !hints.contains_key(node));
     holders.splice(0..0, hints.keys().copied());
