@@ -369,3 +369,16 @@ fn a_comparison_and_its_figure_say_which_of_two_presses_they_count() {
     let remarks = remarks.join(" ");
     assert!(remarks.contains("count all your traffic") && !remarks.contains("random delays"), "{remarks}");
 }
+
+#[test]
+fn a_put_before_the_traffic_does_not_make_stronger_levels_look_weaker() {
+    let status = include_bytes!("../../../../docs/nodetool-status.txt");
+    let import = ringside_sim::import::Import::read(status, None).expect("it is the manual's sample");
+    let mut session = Session::open(import.file, Vec::new());
+    send(&mut session, Seek::AllSteps);
+    send(&mut session, short(2));
+    play_to_end(&mut session);
+    send(&mut session, Action::Compare(Some("r=quorum w=quorum".to_owned())));
+    let scores = super::scoreboard(&session);
+    assert!(scores.contains("Stale gets") && !scores.contains("against not guaranteed"), "{scores}");
+}

@@ -5,7 +5,7 @@ use crate::facts::totals::TrafficHarm;
 use ringside_core::{Config, Span, Versions};
 use ringside_sim::guarantee::Settings;
 use ringside_sim::traffic::Requests;
-use ringside_sim::{Act, Claim, Recording};
+use ringside_sim::{Act, Claim, Recording, Snapshot};
 
 /// What one side's settings guarantee throughout its workloads.
 #[derive(Clone, Copy, Debug)]
@@ -27,12 +27,7 @@ impl Guarantees {
             has_overlapping_writes: true,
             versions: run.setup().config.versions,
         };
-        for (position, event) in run.trace().acts() {
-            let brings_settings = matches!(event.act(), Some(Act::Workload(_) | Act::Set(_)));
-            if !brings_settings || !(from..=to).contains(&position) || !run.is_under_load(position) {
-                continue;
-            }
-            let then = run.snapshot(position);
+        for then in under_each_setting(run, from, to) {
             let is_fresh = |config: &Config| {
                 Settings::at(run.setup(), &then, config).guarantee(Claim::FreshReads).is_given()
             };
@@ -45,6 +40,15 @@ impl Guarantees {
         }
         all
     }
+}
+
+/// A snapshot with each of the settings that the workloads between two positions have met.
+pub(super) fn under_each_setting(run: &Recording, from: u64, to: u64) -> impl Iterator<Item = Snapshot> {
+    let changes = run.trace().acts().filter(move |(position, event)| {
+        let brings_settings = matches!(event.act(), Some(Act::Workload(_) | Act::Set(_)));
+        brings_settings && (from..=to).contains(position) && run.is_under_load(*position)
+    });
+    changes.map(|(position, _)| run.snapshot(position))
 }
 
 /// Whether chance can explain that two counts differ. It never excuses lost or returning data, or what one side's settings rule out.

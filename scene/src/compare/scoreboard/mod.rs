@@ -108,7 +108,7 @@ impl Scoreboard {
             let is_within_chance = chance::explains_counts(measure, counts, guarantees);
             rows.push(Row { measure, cells: counts.map(Cell::Count), is_within_chance });
         }
-        rows.extend(properties::rows(sides, &rows).await);
+        rows.extend(properties::rows(sides, extent.begins, &rows).await);
         rows.extend(busiest_nodes(sides));
         rows.extend(RequestKind::ALL.into_iter().flat_map(|kind| latencies(&totals, kind)));
         let has_other_tokens = sides[0].run.ring().tokens() != sides[1].run.ring().tokens();

@@ -1,8 +1,10 @@
 //! The scoreboard's rows for the properties that only one side violates, or guarantees.
 
+use super::chance::under_each_setting;
 use super::{Cell, Measure, Outcome, Row};
+use ringside_sim::guarantee::Settings;
 use ringside_sim::slices::end_of_slice;
-use ringside_sim::{Claim, Verdict};
+use ringside_sim::{Claim, Snapshot, Verdict};
 
 /// How one side fares with a property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -16,8 +18,8 @@ pub(in crate::compare) enum Standing {
     NotGuaranteed,
 }
 
-/// The rows for all properties, except the violations that a row of `counts` has already.
-pub(super) async fn rows(sides: [Outcome<'_>; 2], counts: &[Row]) -> Vec<Row> {
+/// The rows for all properties, except the violations that a row of `counts` has already. The comparison `begins` at a position.
+pub(super) async fn rows(sides: [Outcome<'_>; 2], begins: u64, counts: &[Row]) -> Vec<Row> {
     let left = sides[0].run.judge(sides[0].checked);
     end_of_slice().await;
     let right = sides[1].run.judge(sides[1].checked);
@@ -31,7 +33,12 @@ pub(super) async fn rows(sides: [Outcome<'_>; 2], counts: &[Row]) -> Vec<Row> {
         let given = settings.each_ref().map(|settings| settings.guarantee(property).is_given());
         let is_one_sided = match violated {
             [true, true] => false,
-            [false, false] => given[0] != given[1] && verdicts.contains(&Verdict::Holds),
+            [false, false] => {
+                let without = sides[usize::from(given[0])];
+                given[0] != given[1]
+                    && verdicts.contains(&Verdict::Holds)
+                    && !is_lost_to_the_past(without, begins, property)
+            }
             [true, false] | [false, true] => !counts.iter().any(|row| says_the_same(row, property)),
         };
         // These two have a verdict only once a run is over.
@@ -46,6 +53,17 @@ pub(super) async fn rows(sides: [Outcome<'_>; 2], counts: &[Row]) -> Vec<Row> {
         }
     }
     rows
+}
+
+/// Whether the settings of a side's workloads would guarantee a property, so that only settings from before the comparison rule it
+/// out. A row would blame the wrong ones.
+fn is_lost_to_the_past(Outcome { run, counted, .. }: Outcome<'_>, begins: u64, property: Claim) -> bool {
+    let is_given =
+        |then: Snapshot| Settings::at(run.setup(), &then, &then.config).guarantee(property).is_given();
+    let mut compared = run.trace().requests().iter().filter(|op| op.start_at >= begins);
+    run.trace().requests().iter().next().is_some_and(|op| op.start_at < begins)
+        && compared.all(|op| op.level.is_none())
+        && under_each_setting(run, begins, counted.position).all(is_given)
 }
 
 /// `None` if both sides have the same standing.
