@@ -28,6 +28,8 @@ pub(crate) struct Overload {
     pub(crate) strain: Strain,
     /// Whether a cluster without stopped nodes or a partition has members that are not overloaded.
     pub(crate) is_partial: bool,
+    /// Whether requests have still failed because of it after the [latest relief](latest_relief) took effect.
+    pub(crate) outlasts_relief: bool,
 }
 
 /// What the clients ask of the nodes, and what each can do.
@@ -105,6 +107,9 @@ impl Overload {
         let failures = seconds.iter().map(|(_, failures, _)| failures).sum();
         let harm =
             |(_, failed, waits): &(Time, usize, u64)| if failures > 0 { *failed as u64 } else { *waits };
+        let settled = settled_since(view);
+        let outlasts_relief = settled > Time::ZERO
+            && seconds.iter().any(|(second, failed, _)| *second >= settled && *failed > 0);
         let worst = seconds.iter().map(harm).max()?;
         seconds.iter().filter(|second| 2 * harm(second) >= worst).find_map(|(second, ..)| {
             // The capacity or the rate may have changed after the second's last failure.
@@ -113,7 +118,11 @@ impl Overload {
                 |op: &&Op| op.end_by(view.position).is_some() && trace.overload(view.setup(), op).is_some();
             let last = ops.iter().rfind(has_failed).or(ops.last())?;
             let then = View { snapshot: &view.recording.snapshot(last.start_at), ..*view };
-            Some(Self { failures, ..Self::met(&then, *second..last.start + Span::from_micros(1))? })
+            Some(Self {
+                failures,
+                outlasts_relief,
+                ..Self::met(&then, *second..last.start + Span::from_micros(1))?
+            })
         })
     }
 
@@ -159,6 +168,7 @@ impl Overload {
             source: Source::of(view, ops, strain).unwrap_or(otherwise),
             strain,
             is_partial,
+            outlasts_relief: false,
         })
     }
 }

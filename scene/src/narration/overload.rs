@@ -75,6 +75,13 @@ pub(crate) fn so_far(view: &View<'_>, overload: &Overload, failed: usize) -> Str
         Source::UnevenLoad => format!("{nodes} could not keep up, while others had capacity to spare"),
         Source::Unknown => format!("{nodes} could not keep up"),
     };
+    let members = view.snapshot.plan.members().len();
+    let has_grown = matches!(overload.source, Source::SmallCluster(nodes) if nodes < members);
+    let source = if has_grown && overload.outlasts_relief {
+        format!("{source}. Requests still failed with {}", counted(members, "node"))
+    } else {
+        source
+    };
     match overload.failures {
         0 => format!("Overload made requests wait in queues: {source}."),
         1 if failed == 1 => format!("Overload caused the failure: {source}."),

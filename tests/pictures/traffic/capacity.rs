@@ -292,6 +292,16 @@ fn overload_is_named_although_the_network_is_slower_than_the_queues() {
 }
 
 #[test]
+fn joins_that_have_not_ended_an_overload_do_not_pass_for_its_cure() {
+    let joined = |rate: u32| {
+        let file = file("nodes = 3", &format!("rate = {rate}, keys = 500"), "{ at = '2s', join = 'D' }");
+        verdict(&file.replace("'4s'", "'12s'"))
+    };
+    assert!(joined(200).ends_with("a second. Requests still failed with 4 nodes."), "{}", joined(200));
+    assert!(joined(112).ends_with("3 nodes were too few for 112 requests a second."), "{}", joined(112));
+}
+
+#[test]
 fn an_overload_that_ends_within_its_first_second_is_named() {
     let lifted = "{ at = '900ms', set = { capacity = 'off' } }";
     assert_eq!(
