@@ -248,3 +248,14 @@ fn a_difference_from_riak_is_shown_under_its_name() {
     page.get("list", "Differences from Riak").wait_text("Riak counts vnodes");
     page.assert_no_errors();
 }
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn the_menu_of_a_pasted_node_has_the_short_name_of_its_disc() {
+    let import =
+        ringside_sim::import::Import::read(STATUS.as_bytes(), None).expect("it is the manual's sample");
+    let link = ringside_sim::share::link::FileLink::to(import.file).to_text();
+    let visit = Visit::to(&format!("{link}&stage=story"));
+    visit.page.button("Node 192.0.2.14, up").click();
+    visit.page.button("Slow down .14").wait();
+}

@@ -138,7 +138,9 @@ fn subject(page: &Page, room: Size) -> Option<Subject> {
     let menu = if is_past {
         html! { <p class="asker">{ close_up::IS_PAST }</p> }
     } else {
-        node_menu::buttons(page, node, &name)
+        // A long name, such as an address, would not fit on the buttons.
+        let label = page.session().recording().labels().get(node).to_owned();
+        node_menu::buttons(page, node, &label)
     };
     let buttons = html! { <>{ holdings }{ menu }</> };
     Some(on_stage(name, at, radius, buttons))
