@@ -49,11 +49,13 @@ fn loading_the_page_again_brings_the_run_back_with_what_was_chosen() {
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn a_lesson_goes_on_with_its_answers_and_steps() {
-    for fragment in ["#s=stale-read&stage=story", "#topic=stale-read"] {
+    for (fragment, has_introduction) in [("#s=stale-read&stage=story", true), ("#topic=stale-read", false)] {
         let visit = Visit::to(fragment);
         let page = &visit.page;
         let lesson = page.region("Lesson");
-        page.press(keys::PAGE_DOWN);
+        if has_introduction {
+            page.press(keys::PAGE_DOWN);
+        }
         page.status().wait_text("Step 1 of 4");
         page.press(keys::PAGE_DOWN);
         page.status().wait_text("There is a question");
