@@ -62,7 +62,7 @@ fn without_webassembly_a_player_says_what_it_needs() {
         r#"<script>delete window.WebAssembly</script><ringside-player at="5ms"></ringside-player>"#,
     ));
     host.page.wait_until("it has failed", "heard(0, 'error').length > 0");
-    host.wait_text(0, "problem", "It needs a browser with WebAssembly");
+    host.wait_text(0, "problem", "It needs a current browser with WebAssembly");
 }
 
 #[test]
