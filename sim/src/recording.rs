@@ -320,6 +320,12 @@ impl Recording {
         self.finished || self.waits_for_ever()
     }
 
+    /// Whether nothing follows this position, and not only because of the memory limit.
+    #[must_use]
+    pub fn ends_at(&self, position: u64) -> bool {
+        position == self.len() && self.story_is_over() && !self.is_cut_short()
+    }
+
     fn waits_for_ever(&self) -> bool {
         let stops_are_known = |lesson: &Lesson| lesson.last_moment(self).is_none_or(|at| at <= self.ended());
         self.scenario().until.is_none()

@@ -171,16 +171,11 @@ pub(crate) fn on_timeline(view: &View<'_>, at: Time) -> Span {
     at.max(origin).since(origin)
 }
 
-/// Whether nothing follows this position, and not only because of the memory limit.
-pub(crate) fn is_end_of_run(recording: &Recording, position: u64) -> bool {
-    position == recording.len() && recording.story_is_over() && !recording.is_cut_short()
-}
-
 /// The position from which the count of a view's workloads is final, if the view has reached it: that of their last answer, or the end
 /// of a run that ends before it.
 pub(crate) fn final_count(view: &View<'_>) -> Option<u64> {
     let last_answer = view.load_period()?.ends.filter(|end| *end <= view.position);
-    last_answer.or_else(|| is_end_of_run(view.recording, view.position).then_some(view.position))
+    last_answer.or_else(|| view.recording.ends_at(view.position).then_some(view.position))
 }
 
 /// Whether a workload has yet to send requests at a position, so that a count there is not the whole story's.
@@ -193,7 +188,7 @@ pub(crate) fn has_more_to_send(recording: &Recording, position: u64, now: Time) 
             |(_, event)| matches!(event.what, What::Act { step: Some(step), .. } if step as usize == index),
         )
     };
-    let is_over = is_end_of_run(recording, position);
+    let is_over = recording.ends_at(position);
     let mut steps = recording.scenario().steps.iter().enumerate();
     recording.is_under_load(position) && schedule.0.iter().any(|it| now < it.times.end && now <= it.last)
         || !is_over && steps.any(|(index, step)| matches!(step.act, Act::Workload(_)) && !is_begun(index))

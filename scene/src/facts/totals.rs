@@ -1,6 +1,5 @@
 //! Everything that a run's requests have come to at a moment. The panel, its caption and a comparison all go by this.
 
-use super::load::is_end_of_run;
 use ringside_core::{Span, Time};
 use ringside_sim::traffic::{Losses, Requests, SplitBrain, Traffic};
 use ringside_sim::{Claim, Recording, Snapshot};
@@ -101,7 +100,7 @@ impl Totals {
             split: recording.split_brain_between(since, snapshot.position),
             has_resurrection: recording.known_resurrection(snapshot.position).is_some(),
             overdue: traffic.begun_within(Time::ZERO..Time::ZERO + Span::from_micros(due)).pending,
-            is_final: is_end_of_run(recording, snapshot.position),
+            is_final: recording.ends_at(snapshot.position),
             stale_copies: 0,
             traffic,
         }

@@ -8,7 +8,8 @@ use super::scenario::Scenario;
 /// this wording, so it must not change.
 const SENTENCE: [&str; 2] = ["The replication factor of ", " is assumed to be "];
 
-/// The sentence that marks a saved import whose datacenters have replicas that its keyspace does not promise them.
+/// The sentence that marks a saved import whose datacenters have replicas that its keyspace does not promise them. Saved files
+/// contain this wording, so it must not change.
 pub(crate) const DIVIDED_REPLICAS: &str =
     "Replicas are divided among the datacenters; SimpleStrategy may put all into one.";
 

@@ -16,6 +16,7 @@ use crate::recording::Recording;
 use requests::{CASSANDRA_RULES, RIAK_RULES, Request};
 use ringside_core::ring::Placement;
 use ringside_core::{Config, Level, Quorum, RuleSet, Versions};
+use std::cell::OnceCell;
 
 /// The name of the store that [`differences`] compares a run with: Riak for a ring of fixed partitions, else Cassandra.
 #[must_use]
@@ -36,7 +37,7 @@ pub fn differences(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
     }
     let is_riak = suggests_riak(setup);
     let rules = if is_riak { RIAK_RULES } else { CASSANDRA_RULES };
-    let changes = writes::PendingChange::all(trace, snapshot.position);
+    let pending = OnceCell::new();
     let mut found = vec![None; rules.len()];
     let (mut config, mut acts, mut examined) = (setup.config.clone(), trace.acts().peekable(), false);
     for op in trace.requests().iter().take_while(|op| op.start_at <= snapshot.position) {
@@ -58,7 +59,7 @@ pub fn differences(recording: &Recording, snapshot: &Snapshot) -> Vec<String> {
             op,
             end,
             level,
-            changes: &changes,
+            pending: &pending,
         };
         for (warning, rule) in found.iter_mut().zip(rules).filter(|(warning, _)| warning.is_none()) {
             *warning = rule(&request);

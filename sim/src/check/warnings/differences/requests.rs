@@ -7,6 +7,7 @@ use crate::model::vocabulary::level_name;
 use crate::recording::Recording;
 use ringside_core::node::outbox::{Answer, Outcome, Refusal};
 use ringside_core::{Config, Kind, Level, NodeId, Quorum, Time};
+use std::cell::OnceCell;
 
 /// A request that has ended by `position`, with the configuration that was in force when it began.
 pub(super) struct Request<'r> {
@@ -16,7 +17,8 @@ pub(super) struct Request<'r> {
     pub(super) op: &'r Op,
     pub(super) end: &'r OpEnd,
     pub(super) level: Level,
-    pub(super) changes: &'r [writes::PendingChange<'r>],
+    /// Shared by all requests, and filled only if a rule needs it, since that reads the whole trace.
+    pub(super) pending: &'r OnceCell<Vec<Vec<writes::PendingMoves>>>,
 }
 
 /// Returns a warning if the rule affected the request.

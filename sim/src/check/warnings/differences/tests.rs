@@ -58,6 +58,22 @@ fn a_write_that_lacks_the_further_ack_for_a_joining_node() {
 }
 
 #[test]
+fn a_joining_node_counts_only_for_a_coordinator_that_has_heard_of_it() {
+    let deaf = "hold = { kind = 'gossip', to = 'C' }";
+    let steps = [
+        (1, "hold = { kind = 'transfer' }"),
+        (1, "link = { from = 'C', to = 'D', cut = true }"),
+        (1, "note = true"),
+        (2, "join = 'D'"),
+        (11, "crash = 'B'"),
+        (12, "put = { key = 'k', value = 'v', via = 'C' }"),
+    ];
+    let file = file("[ring]\ntokens = { A = 10, B = 30, C = 70, D = 50 }\nkeys = { k = 5 }", &steps);
+    let file = format!("until = '20s'\n{file}");
+    warns_unless(&file, "while D was becoming an owner of its key", ("note = true", deaf));
+}
+
+#[test]
 fn one_number_for_two_datacenters() {
     let file = file("n = 3\ndatacenters = { x = ['a', 'b', 'c'], y = ['d', 'e', 'f'] }", &[(1, PUT)]);
     warns_unless(

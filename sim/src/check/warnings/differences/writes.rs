@@ -2,19 +2,19 @@
 
 use super::requests::Request;
 use crate::check::noted::noted;
-use crate::history::trace::{HintFact, MessageRecord, Trace};
+use crate::history::trace::{HintFact, MessageRecord};
 use crate::model::act::Act;
 use crate::model::references::OpOutcome;
+use crate::recording::Recording;
 use ringside_core::node::plan::Move;
 use ringside_core::{Change, Kind, Level, NodeId, Note, Quorum};
-use std::ops::Range;
+use std::rc::Rc;
 
 /// Cassandra waits for one more ack for each pending owner of the key. Warns if a write succeeded with fewer acks than that.
 pub(super) fn pending_owner(request: &Request<'_>) -> Option<String> {
     let Request { recording, position, config, op, end, level, .. } = *request;
-    let is_end = position == recording.len() && recording.story_is_over() && !recording.is_cut_short();
     let has_timed_out = recording.trace().time_of(position) >= op.start + config.timeout;
-    let is_over = is_end || has_timed_out;
+    let is_over = recording.ends_at(position) || has_timed_out;
     if !op.kind.is_write() || end.outcome != OpOutcome::Ok || level == Level::Any || !is_over {
         return None;
     }
@@ -24,7 +24,7 @@ pub(super) fn pending_owner(request: &Request<'_>) -> Option<String> {
     if config.n > setup.config.n && config.n as usize > preference.len() {
         return None;
     }
-    let pending = pending_owners(request, began, preference);
+    let pending = pending_owners(request, coordinator, began, preference);
     let has_acked = |node: &&NodeId| {
         let is_its_ack = |ack: &MessageRecord| ack.envelope.from == **node && request.arrival(ack).is_some();
         // An `until` can end the run before the timeout, while a message to or from the node is still in flight.
@@ -58,38 +58,48 @@ pub(super) fn pending_owner(request: &Request<'_>) -> Option<String> {
     })
 }
 
-/// The nodes that were becoming owners of the key. A coordinator does not send the write to one that it suspects.
-fn pending_owners(request: &Request<'_>, began: u64, preference: &[NodeId]) -> Vec<NodeId> {
-    let Some(change) = request.changes.iter().find(|it| it.positions.contains(&began)) else {
+/// The nodes that were becoming owners of the key, as far as the coordinator knew at the position `began`. It does not send the write
+/// to one that it suspects.
+fn pending_owners(
+    request: &Request<'_>,
+    coordinator: NodeId,
+    began: u64,
+    preference: &[NodeId],
+) -> Vec<NodeId> {
+    let Request { recording, position, op, .. } = *request;
+    let all = request.pending.get_or_init(|| PendingMoves::of_each_node(recording, position));
+    let Some(known) = all[coordinator.index()].iter().rfind(|it| it.since <= began) else {
         return Vec::new();
     };
-    let position = request.recording.ring().position(&request.op.key);
-    let moves = change.moves.iter().filter(|moved| moved.contains(position));
+    let token = recording.ring().position(&op.key);
+    let moves = known.moves.iter().filter(|moved| moved.contains(token));
     moves.map(|moved| moved.to).filter(|node| !preference.contains(node)).collect()
 }
 
-/// A membership change, from its beginning until the first node has switched to it or aborted it.
-pub(super) struct PendingChange<'r> {
-    positions: Range<u64>,
-    moves: &'r [Move],
+/// The moves of the membership change that a node takes for pending, from a position on. There are none between changes.
+#[derive(Clone)]
+pub(super) struct PendingMoves {
+    since: u64,
+    moves: Rc<[Move]>,
 }
 
-impl<'r> PendingChange<'r> {
-    /// Those that have begun by a position.
-    pub(super) fn all(trace: &'r Trace, position: u64) -> Vec<Self> {
-        let mut all = Vec::new();
-        let mut pending: Option<(&Change, Self)> = None;
-        for (at, _, note) in noted(trace, 0, position) {
-            let ended = if let Note::ChangeBegun { change, moves, .. } = note {
-                pending.replace((change, Self { positions: at..u64::MAX, moves }))
-            } else if let Note::Switched { change, .. } | Note::ChangeAborted { change } = note {
-                pending.take_if(|(awaited, _)| *awaited == change)
-            } else {
-                None
-            };
-            all.extend(ended.map(|(_, it)| Self { positions: it.positions.start..at, ..it }));
+impl PendingMoves {
+    /// What each node has known up to a position, indexed by [`NodeId`] and in the order of time.
+    fn of_each_node(recording: &Recording, position: u64) -> Vec<Vec<Self>> {
+        let mut all = vec![Vec::new(); recording.setup().names.len()];
+        // Only the claimant's note has the moves.
+        let mut begun: Vec<(u32, &Change, Rc<[Move]>)> = Vec::new();
+        for (since, node, note) in noted(recording.trace(), 0, position) {
+            if let Note::ChangeBegun { epoch, change, moves } = note {
+                begun.push((*epoch, change, moves[..].into()));
+            }
+            if let Note::ChangeBegun { epoch, change, .. } | Note::ChangeHeard { epoch, change } = note {
+                let heard = begun.iter().rfind(|it| (it.0, it.1) == (*epoch, change));
+                all[node.index()].extend(heard.map(|(.., moves)| Self { since, moves: Rc::clone(moves) }));
+            } else if matches!(note, Note::Switched { .. } | Note::ChangeAborted { .. }) {
+                all[node.index()].push(Self { since, moves: Rc::default() });
+            }
         }
-        all.extend(pending.map(|(_, it)| it));
         all
     }
 }
