@@ -70,9 +70,10 @@ impl Visit {
         };
         let mut bookmark = open(&self.run)?;
         let lesson = lesson_link::is_asked(&self.address).then(|| open(&self.address)).flatten();
-        if let Some(lesson) = lesson.filter(|lesson| is_told_by(&bookmark, lesson)) {
-            bookmark = lesson;
-            self.actions.clear();
+        // A lesson's URL has the choices, and the stop that the clock was on its way to. Only the run's own link has manual actions.
+        if let Some(lesson) = lesson.filter(|lesson| lesson.link.name == bookmark.link.name) {
+            let is_as_written = bookmark.link.acts.is_empty() && self.actions.is_empty();
+            bookmark = if is_as_written { lesson } else { Bookmark { tune: lesson.tune, ..bookmark } };
         }
         bookmark.key = self.key.clone().or(bookmark.key);
         bookmark.view = bookmark.view.or(self.view);
@@ -107,14 +108,6 @@ impl Visit {
     pub(crate) fn goes_on(&self, address: &str, again: bool) -> bool {
         !self.run.is_empty() && (address.len() <= 1 || again && address == self.address)
     }
-}
-
-/// Whether the URL of a lesson restores its saved run better than the run's own link does. The URL has the stop and the choices, and
-/// only the link has the manual actions. At the last stop, the figure needs the former.
-fn is_told_by(saved: &Bookmark, url: &Bookmark) -> bool {
-    let stops = url.link.file.scenario().lesson.as_ref().map_or(0, |lesson| lesson.stops.len());
-    let is_last_stop = url.stop.is_some_and(|stop| stop + 1 >= stops);
-    saved.link.name == url.link.name && (saved.link.acts.is_empty() || url.tune.is_some() || is_last_stop)
 }
 
 /// The visit as text. `address` is the fragment of the page's URL.

@@ -71,6 +71,50 @@ fn undo_and_start_over_outlast_a_reload() {
     assert_eq!(Some(again.recording().file()), scenarios::open("five-nodes").as_ref());
 }
 
+/// Reloads a lesson at the URL that the page has for it, and expects the same run, step, choices and picture.
+#[track_caller]
+fn assert_outlasts_a_reload(session: &Session) {
+    let address = lesson_link::of(session).unwrap();
+    let (again, ui) = open(&write(session, &Ui::default(), &address));
+    let shown = |it: &Session| {
+        let caption = it.scene(&ui.selection, |scene| scene.caption().whole());
+        let has_controls = it.tuning().is_some();
+        (
+            share::fragment(&it.bookmark()),
+            it.past(UNDONE).actions.len(),
+            lesson_link::of(it),
+            has_controls,
+            caption,
+        )
+    };
+    assert_eq!(shown(&again), shown(session), "{address}");
+}
+
+#[test]
+fn every_step_of_every_lesson_outlasts_a_reload_with_the_actions_of_its_reader() {
+    for name in scenarios::lessons() {
+        let mut session = open(&format!("run {}", lesson_link::to(name))).0;
+        while session.has_next_in_lesson() {
+            session.handle(Intent::NextInLesson).unwrap();
+            assert_outlasts_a_reload(&session);
+        }
+        session.handle(Action::Ask(Request::put("mine", "tea"))).unwrap();
+        assert_outlasts_a_reload(&session);
+        session.handle(Seek::Stop(scenarios::stops(name) - 1)).unwrap();
+        assert_outlasts_a_reload(&session);
+    }
+}
+
+#[test]
+fn the_choices_of_a_lesson_outlast_a_reload_together_with_actions() {
+    for stop in [2, 5] {
+        let mut session = open(&format!("run #topic=quorum-overlap&tune=r=2+w=1&stop={stop}")).0;
+        assert_outlasts_a_reload(&session);
+        session.handle(Action::Ask(Request::put("mine", "tea"))).unwrap();
+        assert_outlasts_a_reload(&session);
+    }
+}
+
 #[test]
 fn an_address_that_asks_for_something_gets_it_unless_the_page_is_only_loaded_again() {
     let session = Session::open(scenarios::empty(), Vec::new());
