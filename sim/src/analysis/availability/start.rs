@@ -90,13 +90,44 @@ fn simulated_order(scenario: &Scenario) -> Option<Vec<usize>> {
         matches!(step.when, When::At(_)) && index != waiting && !is_request(&step.act)
     };
     steps.iter().enumerate().any(is_timed_fault).then_some(())?;
+    let run = run_until_order_is_known(scenario, request);
+    let mut order = done_before_first_request(&run);
+    if first_request(&run).is_none() {
+        let waiting: Vec<usize> = (0..request).filter(|index| !order.contains(index)).collect();
+        order.extend(waiting);
+    }
+    Some(order)
+}
+
+/// Simulates up to the first request, or until only steps are left that follow one another around the step `request`. Those keep the
+/// file's order, however long they wait.
+fn run_until_order_is_known(scenario: &Scenario, request: usize) -> Recording {
+    let steps = &scenario.steps;
+    let follows_previous = |step: &&Step| step.when.pause().is_some();
+    let first = request + 1 - steps[..=request].iter().rev().take_while(follows_previous).count();
+    let last = request + steps[request + 1..].iter().take_while(follows_previous).count();
+    let is_known = |run: &Recording| {
+        let others_are_done = || {
+            let done = done_before_first_request(run);
+            (0..first).chain(last + 1..steps.len()).all(|index| done.contains(&index))
+        };
+        first_request(run).map_or_else(others_are_done, |first| run.ended() > first)
+    };
     let mut run = Recording::open(scenario.clone().into(), Vec::new());
-    let first_request = |run: &Recording| run.trace().requests().iter().next().map(|op| op.start);
-    while first_request(&run).is_none_or(|first| run.ended() <= first) && !run.run(EVENTS_PER_SLICE) {}
+    while !is_known(&run) && !run.run(EVENTS_PER_SLICE) {}
+    run
+}
+
+/// The indices of the steps that have happened in a run, up to the time of its first request.
+fn done_before_first_request(run: &Recording) -> Vec<usize> {
     let acts =
-        run.trace().acts().take_while(|(_, event)| first_request(&run).is_none_or(|first| event.at <= first));
+        run.trace().acts().take_while(|(_, event)| first_request(run).is_none_or(|first| event.at <= first));
     let step = |(_, event): (u64, &Event)| if let What::Act { step, .. } = event.what { step } else { None };
-    Some(acts.filter_map(step).map(|step| step as usize).collect())
+    acts.filter_map(step).map(|step| step as usize).collect()
+}
+
+fn first_request(run: &Recording) -> Option<Time> {
+    run.trace().requests().iter().next().map(|op| op.start)
 }
 
 /// The indices of the steps up to the time of the first request, in the order in which they happen. A step without a time is taken
@@ -118,4 +149,23 @@ fn before_first_request(steps: &[Step]) -> Vec<usize> {
     let first_request = timed.iter().find(|(index, _)| is_request(&steps[*index].act)).map(|(_, at)| *at);
     timed.retain(|(_, at)| first_request.is_none_or(|first| *at <= first));
     timed.into_iter().map(|(index, _)| index).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_change_is_simulated_only_until_the_order_of_the_steps_is_known() {
+        let scenario = Scenario::parse(
+            "ringside = 2\ncluster = { nodes = 100 }\nstep = [\n{ at = '1s', leave = 'A' },\n{ pause = 'C' },\n\
+             { get = { key = 'k' } },\n{ crash = 'D' },\n{ at = '2s', crash = 'B' },\n{ at = '2s', crash = 'E' },\n\
+             { plus = '3s', restart = 'E' },\n]",
+        )
+        .unwrap();
+        let run = run_until_order_is_known(&scenario, 2);
+        assert!(first_request(&run).is_none() && run.ended().as_micros() < 10_000_000, "{}", run.ended());
+        let states = Start::of(&scenario).states;
+        assert_eq!(states[1..5], [NodeState::Down, NodeState::Paused, NodeState::Up, NodeState::Up]);
+    }
 }

@@ -174,6 +174,34 @@ fn the_table_starts_from_the_states_that_a_run_has_at_its_first_request() {
 }
 
 #[test]
+fn faults_during_a_change_count_if_a_run_has_them_before_its_first_request() {
+    let mut compared = 0;
+    for seed in 0..60 {
+        let mut rng = Rng::new(seed, Purpose::Scenario);
+        let mut below = |bound: usize| usize::try_from(rng.below(bound as u64)).unwrap();
+        let mut fault = |when: &str| {
+            let (action, node) = (["crash", "pause", "restart"][below(3)], ["A", "B", "C"][below(3)]);
+            format!("{{ {when} = '{}.{}ms', {action} = '{node}' }}", below(6_000), 1 + below(999))
+        };
+        let [waiting, timed, following] = ["plus", "at", "plus"].map(&mut fault);
+        let text = format!(
+            "ringside = 2\ncluster = {{ nodes = 30 }}\n\
+             step = [{{ leave = 'D' }}, {waiting}, {{ get = {{ key = 'k', via = 'E' }} }}, {timed}, {following}]"
+        );
+        let file = ScenarioFile::parse(&text).unwrap();
+        let table = Availability::of(&file);
+        let mut run = Recording::open(file, Vec::new());
+        while run.trace().requests().is_empty() && run.len() < 20_000 && !run.run(1_000) {}
+        let Some(first) = run.trace().requests().first() else { continue };
+        for node in run.snapshot(first.start_at).nodes.iter().take(3) {
+            assert_eq!(table.state(node.id), node.state, "{text}");
+        }
+        compared += 1;
+    }
+    assert!(compared > 20, "{compared}");
+}
+
+#[test]
 fn steps_at_the_time_of_the_first_request_count_in_their_order() {
     let actions =
         "crash A,pause A,resume A,crash B,restart B,pause C,restart C,pause D,resume D,crash E,wipe E";
