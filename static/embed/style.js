@@ -253,6 +253,11 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
   position: sticky; bottom: var(--below, 0px); z-index: 3; background: var(--ground);
   box-shadow: 0 0 0 8px var(--ground), -16px 0 0 8px var(--ground), 16px 0 0 8px var(--ground);
 }
+/* Without an edge, a chart that is partly covered would seem to end there, and could hide its failures. */
+.tall .knobs, .tall:not(.tuned) .words {
+  box-shadow: -16px 0 0 8px var(--ground), 16px 0 0 8px var(--ground), -16px -1px 0 8px var(--edge), 16px -1px 0 8px var(--edge),
+    0 -4px 10px 8px rgb(0 0 0 / 0.22);
+}
 
 .player.full {
   position: fixed; inset: 0; height: 100% !important; max-height: none !important; margin: 0; border: 0;
@@ -333,7 +338,7 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
   }
 }
 @media print {
-  .tall :is(.knobs, .words) { position: static; }
+  .player.tall :is(.knobs, .words) { position: static; box-shadow: none; }
   /* Backgrounds are not printed by default, so a thick outline marks the reader's choice. */
   :is(.knob, .challenge .design) button { border-color: var(--hair); color: var(--quiet); font-weight: 400; }
   :is(.knob, .challenge .design) button:is([aria-pressed="true"], [aria-checked="true"]) {

@@ -90,6 +90,43 @@ fn the_playground_outlasts_a_reload_in_the_course_or_an_example() {
 
 #[test]
 #[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn the_bare_url_leads_from_a_lesson_to_the_run_before_it() {
+    let visit = Visit::to("#s=sandbox");
+    let before = visit.ask("Put");
+    visit.page.execute("location.hash = '#topic=cap'", &[]);
+    visit.page.region("Lesson").wait();
+    visit.reload_at("");
+    visit.wait_moment("the visitor's run", |now| now.event == before.event);
+    visit.page.region("Lesson").wait_gone();
+    visit.page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
+fn a_lesson_for_which_release_0_1_saved_the_run_before_it_opens_with_both() {
+    let visit = Visit::to("#s=sandbox");
+    let page = &visit.page;
+    let before = visit.ask("Put");
+    page.execute("location.hash = '#topic=cap'", &[]);
+    page.region("Lesson").wait();
+    // That release had one key, with the lesson's address and the run that was left.
+    page.execute(
+        "const { setItem } = Storage.prototype;
+         Storage.prototype.setItem = function (key, text) {
+           setItem.call(this, key.replace('ringside-left-visit', 'ringside-visit'), text);
+         };
+         sessionStorage.removeItem('ringside-left-visit');",
+        &[],
+    );
+    page.reload();
+    page.region("Lesson").wait();
+    page.back();
+    visit.wait_moment("the visitor's run", |now| now.event == before.event);
+    page.assert_no_errors();
+}
+
+#[test]
+#[ignore = "needs dist/ and Chromium: cargo xtask test"]
 fn a_store_that_refuses_is_no_error_and_a_page_in_a_frame_uses_none() {
     let outer =
         "<!doctype html><title>Outer</title><iframe width='1200' height='800' src='index.html'></iframe>";

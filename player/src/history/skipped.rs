@@ -3,8 +3,9 @@
 use super::History;
 use crate::activity::Activity;
 use crate::deck::{Deck, OfRecording};
+use crate::playback::reading;
 use crate::scenes::Scenes;
-use ringside_core::Key;
+use ringside_core::{Key, Span, Time};
 use ringside_scene::Selection;
 use ringside_sim::lesson::Spot;
 
@@ -20,6 +21,8 @@ pub(super) struct Skipped {
     pub(super) sentence: String,
     /// The position at which playback takes the notice away.
     until: u64,
+    /// Traffic plays in real time under one caption, so there the notice goes at a time.
+    expires: Option<Time>,
 }
 
 impl Seen {
@@ -49,6 +52,7 @@ impl History {
         self.skipped
             .get(deck)?
             .as_ref()
+            .filter(|it| it.expires.is_none_or(|at| deck.run.time() < at))
             .filter(|it| deck.run.position() < it.until && deck.stage.comparison().is_none())
     }
 
@@ -64,7 +68,7 @@ impl History {
         if let Some(sentence) =
             seen.as_ref().and_then(|seen| seen.skipped_until(deck, activity, deck.run.position()))
         {
-            self.skipped = OfRecording::new(deck, Some(Skipped { sentence, until: u64::MAX }));
+            self.skipped = OfRecording::new(deck, Some(Skipped { sentence, until: u64::MAX, expires: None }));
             self.before_drag = OfRecording::new(deck, seen);
         }
     }
@@ -77,6 +81,8 @@ impl History {
             Some(notice) => format!("{work} {notice}"),
             None => work,
         };
-        self.skipped = OfRecording::new(deck, Some(Skipped { sentence, until }));
+        let read = || deck.run.time() + Span::from_millis(reading(&sentence, "") as u64);
+        let expires = activity.has_traffic(deck).then(read);
+        self.skipped = OfRecording::new(deck, Some(Skipped { sentence, until, expires }));
     }
 }

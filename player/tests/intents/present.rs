@@ -127,6 +127,22 @@ fn skipped_work_leads_only_the_first_caption_of_an_action() {
 }
 
 #[test]
+fn skipped_work_leads_the_caption_of_traffic_only_until_it_is_read() {
+    let mut session = after(&[Get]);
+    begin(&mut session, Put("tea"));
+    begin(&mut session, Move::Traffic);
+    let mut notice_after = |frames| {
+        for _ in 0..frames {
+            session.look_ahead(2_000);
+            assert!(session.frame(FRAME_MS.into()));
+        }
+        session.notice().map(str::to_owned)
+    };
+    assert_eq!(notice_after(30).as_deref(), Some("The earlier put of tea has reached B and C."));
+    assert_eq!(notice_after(70), None);
+}
+
+#[test]
 fn consecutive_handoffs_share_a_caption() {
     let film = film(&mut diverged(), Heal);
     let [_heal, during @ .., (last, _)] = &film[..] else { panic!("{film:?}") };

@@ -168,6 +168,14 @@ fn each_invitation_leads_to_what_its_lesson_is_about() {
 }
 
 #[test]
+fn a_replica_that_is_back_when_a_put_times_out_was_down() {
+    let mut session = at_stop("sloppy-quorum", 9);
+    choose(&mut session, &[(Tunable::Quorum, "strict")]);
+    let texts = written(&session, 720.0);
+    assert_eq!(texts.iter().filter(|text| text.contains("down")).collect::<Vec<_>>(), ["was down"; 2]);
+}
+
+#[test]
 fn the_embedded_figure_is_the_picture_of_the_last_stop() {
     let texts =
         |session: &Session| (session.staged_view(&Selection::default()).name(), written(session, 720.0));

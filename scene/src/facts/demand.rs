@@ -3,12 +3,12 @@
 //! While the workload runs, all this covers the [recent bars](Grid::recent). At its end, it covers all requests.
 
 use super::grid::Grid;
-use super::load::begun_workloads;
+use super::load::{begun_workloads, shown_since};
 use crate::View;
-use ringside_core::{Key, NodeId, Span};
-use ringside_sim::Workload;
+use ringside_core::{Key, NodeId, Span, Time};
 use ringside_sim::look::Target;
 use ringside_sim::traffic::{Outcomes, Usage};
+use ringside_sim::{OpOutcome, Workload};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -26,6 +26,7 @@ const UNEVEN_FACTOR: f64 = 1.5;
 
 pub(crate) struct Demand {
     usage: Arc<Usage>,
+    start: Time,
     step: Span,
     bars: Range<u64>,
     /// The number of bars that can get no further requests.
@@ -80,7 +81,15 @@ impl Demand {
         let bars = recent.as_ref().map_or(0, |bars| bars.start)..u64::MAX;
         let ended = if recent.is_some() { grid.ended_by(view.snapshot.at) } else { u64::MAX };
         let window = recent.map(|bars| grid.length_of(bars.end - bars.start));
-        Some(Self { requests: usage.requests(bars.clone()), usage, step: grid.step, bars, ended, window })
+        Some(Self {
+            requests: usage.requests(bars.clone()),
+            usage,
+            start: grid.start,
+            step: grid.step,
+            bars,
+            ended,
+            window,
+        })
     }
 
     /// The load of each node that is up, or has served a request.
@@ -90,9 +99,21 @@ impl Demand {
         loads.filter(|load| load.served > 0 || view.is_up(load.node)).collect()
     }
 
-    /// The requests that were sent to any of these nodes, and have ended.
-    pub(crate) fn sent_to(&self, nodes: &[NodeId]) -> Outcomes {
-        self.usage.sent_to(nodes, self.bars.clone())
+    /// The requests that were sent to any of these nodes, and have ended. At the end, they add up to the picture's total, which
+    /// includes the scripted and manual requests before the first bar.
+    pub(crate) fn sent_to(&self, view: &View<'_>, nodes: &[NodeId]) -> Outcomes {
+        let mut outcomes = self.usage.sent_to(nodes, self.bars.clone());
+        if self.window.is_none() {
+            let (requests, since) = (view.trace().requests(), shown_since(view));
+            let counted = requests.range(requests.partition_point(|op| op.start_at <= since)..requests.len());
+            let earlier =
+                counted.iter().take_while(|op| op.start < self.start).filter(|op| nodes.contains(&op.via));
+            for end in earlier.filter_map(|op| op.end_by(view.position)) {
+                outcomes.ended += 1;
+                outcomes.failed += usize::from(end.outcome != OpOutcome::Ok);
+            }
+        }
+        outcomes
     }
 
     pub(crate) fn revision(&self, view: &View<'_>) -> Revision {

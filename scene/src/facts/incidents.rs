@@ -62,8 +62,14 @@ pub(crate) fn within(view: &View<'_>, schedule: &Schedule) -> Vec<Incident> {
     // A fault after the last request was sent can still make it fail.
     let last_answer = view.load_period().and_then(|period| period.ends);
     let end = last_answer.map(|position| view.trace().time_of(position).max(times.end));
+    // The clock stands between a visitor's actions, so a fault may be over at the very time at which a workload begins.
+    let begins = view.load_period().map_or(0, |period| period.begins);
+    let is_undone = |it: &Incident| {
+        it.to.is_some_and(|to| to.at <= times.start && (it.from.position + 1..begins).contains(&to.position))
+    };
     incidents.retain(|it| {
         end.is_none_or(|end| it.from.at < end)
+            && !is_undone(it)
             && (it.from.at >= times.start || it.to.is_none_or(|to| to.at > times.start))
     });
     by_number(&mut incidents, |it| it.from.at.as_micros());

@@ -155,7 +155,7 @@ fn read_row(marks: &[Mark]) -> (Vec<(f64, Sign)>, End) {
                 end.owner = Some(owner.to_owned());
             }
             (Shape::Text { text, .. }, None)
-                if ["down", "cut off", "lost", "ack lost", "reply lost"].contains(&&**text) =>
+                if ["down", "was down", "cut off", "lost", "ack lost", "reply lost"].contains(&&**text) =>
             {
                 end.mishap = Some(text.clone());
             }

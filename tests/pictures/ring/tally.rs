@@ -1,8 +1,8 @@
 //! Each sign of the tally must agree with the responses that the trace has.
 
 use ringside_core::{Kind, NodeId, Note};
-use ringside_sim::Op;
 use ringside_sim::trace::Loss;
+use ringside_sim::{NodeState, Op};
 
 use super::super::reading::{Reading, replies, shows, succeeded, value};
 use super::drawn_tally::{Drawn, Sign};
@@ -90,7 +90,12 @@ fn fate(reading: &Reading<'_>, op: &Op, node: NodeId) -> Option<&'static str> {
     if !responses?.is_empty() {
         return Some(response_lost);
     }
+    let is_back = matches!(
+        reading.now.nodes[node.index()].state,
+        NodeState::Up | NodeState::Joining | NodeState::Leaving
+    );
     Some(match (*asks.last()?)? {
+        Loss::Down if is_back => "was down",
         Loss::Down => "down",
         Loss::Cut => "cut off",
         _ => "lost",

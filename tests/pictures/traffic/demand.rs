@@ -304,6 +304,46 @@ fn figure(options: &str, file: &str, size: &str) -> String {
     drawn(options, &format!("ringside = 2\n{file}"), size)
 }
 
+const TWO_SITES: &str = "cluster = { quorum = 'strict', r = 'local-quorum', w = 'local-quorum', rf = { eu-west = 2, us-east = 2 }, \
+                         datacenters = { eu-west = ['A', 'B'], us-east = ['C', 'D'] } }";
+
+#[test]
+fn the_datacenters_count_the_requests_before_a_workload_as_the_total_does() {
+    let steps = "step = [
+        { put = { key = 'k', value = 'v', via = 'A' } },
+        { at = '1s', get = { key = 'k', via = 'A' } },
+        { at = '1000100us', workload = { rate = 50, for = '2s' } },
+    ]";
+    let texts = figure("view=cluster at=end", &format!("{TWO_SITES}\n{steps}"), "900");
+    let sent = texts.split(" sent here").filter_map(|part| part.rsplit(' ').next()?.parse::<usize>().ok());
+    assert_eq!(sent.take(2).sum::<usize>(), 102, "{texts}");
+    assert!(texts.contains("102 ok"), "{texts}");
+}
+
+#[test]
+fn a_datacenter_with_failures_has_its_count_wherever_another_has_one() {
+    let run = run(&format!(
+        "ringside = 2\n{TWO_SITES}\nstep = [{{ crash = 'A' }}, {{ workload = {{ rate = 700, for = '3s' }} }}]"
+    ));
+    let position = run.load_period(run.len()).and_then(|it| it.ends).expect("the workload ends");
+    at(&run, Spot { position, at: run.trace().time_of(position) }, |story, view| {
+        story.show(view, false, |scene| {
+            let mut cramped = 0;
+            for height in (240..480).step_by(10) {
+                let marks = StageView::DATACENTERS.marks(scene, Size { width: 380.0, height: height.into() });
+                let drawn = words(&marks);
+                let has_healthy =
+                    drawn.iter().any(|it| ["0/", "0 of", "✕ 0"].iter().any(|none| it.starts_with(none)));
+                let failing = drawn.iter().filter(|it| it.starts_with('✕') && **it != "✕ 0").count();
+                // The panel's heading has a cross too.
+                assert!(!has_healthy || failing > 1, "{height}: {drawn:?}");
+                cramped += usize::from(drawn.contains(&"✕ 0"));
+            }
+            assert!(cramped > 0);
+        });
+    });
+}
+
 #[test]
 fn a_hot_key_is_named_at_any_size_and_no_other_key_is() {
     let steps = "step = [

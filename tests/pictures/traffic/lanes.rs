@@ -155,6 +155,18 @@ fn lanes(run: &Recording, position: u64) -> Vec<String> {
     lines.into_iter().filter(is_lane).collect()
 }
 
+#[test]
+fn a_fault_that_is_undone_before_the_workload_has_no_lane_even_at_the_same_instant() {
+    let run = run("ringside = 2\nstep = [
+        { at = '1s', slow = { node = 'A', factor = 10 } },
+        { at = '1s', slow = { node = 'A', factor = 1 } },
+        { at = '1s', wipe = 'B' },
+        { at = '1s', workload = { rate = 20, for = '2s' } },
+    ]");
+    let drawn = lanes(&run, run.load_period(run.len()).and_then(|it| it.ends).expect("the workload ends"));
+    assert!(matches!(&drawn[..], [only] if only.starts_with('B')), "{drawn:?}");
+}
+
 /// The faults of the lanes that have not ended at a position. `None` if a lane only counts its nodes.
 fn drawn_as_lasting(run: &Recording, now: &Snapshot) -> Option<Faults> {
     let cluster = cluster(now);

@@ -127,7 +127,8 @@ impl Table {
         let requests = tallies().map(series).collect();
         let said = Said::all(view, request, &own, &nodes, staging.hidden, listed);
         let note = replies::restart_note(view, &own, &nodes, &said);
-        let mishap = |node: &NodeId| Some((*node, mishap(view, request, own.mishap(view, request, *node)?)));
+        let mishap =
+            |node: &NodeId| Some((*node, mishap(view, request, *node, own.mishap(view, request, *node)?)));
         let mishaps = inserted(nodes.iter().filter_map(mishap).filter(|(_, word)| !word.is_empty()));
         // A replica must not seem to have two fallbacks in the get.
         let of_write = earlier.iter().flat_map(|(_, tally)| &tally.fallbacks);
@@ -203,8 +204,10 @@ pub(crate) fn level(view: &View<'_>, op: &Op) -> String {
     if level.is_empty() { level } else { format!("{letter} = {level}") }
 }
 
-fn mishap(view: &View<'_>, op: &Op, mishap: Mishap) -> String {
+fn mishap(view: &View<'_>, op: &Op, node: NodeId, mishap: Mishap) -> String {
     view.word(match mishap {
+        // The ring beside the tally draws the node as it is now.
+        Mishap::Down if view.is_up(node) && view.has_word_like("was down", "down") => "was down",
         Mishap::Down => "down",
         Mishap::CutOff => "cut off",
         Mishap::Shed => "shed",

@@ -7,7 +7,7 @@ use crate::View;
 use crate::draw::canvas::Canvas;
 use crate::draw::geometry::Rect;
 use crate::draw::label::Label;
-use crate::draw::mark::{Ink, Lettering, Point};
+use crate::draw::mark::{Ink, Lettering, Mark, Point};
 use crate::draw::parts::{SMALLEST_TEXT, left};
 use crate::facts::busy::Utilization;
 use crate::facts::demand::{Demand, is_uneven};
@@ -22,6 +22,8 @@ const FORMS: usize = 4;
 /// The count of one datacenter, and its room.
 struct Count {
     forms: [String; FORMS],
+    /// The failures alone, for a picture that has no room for a form and cannot grow.
+    least: String,
     ink: Ink,
     start: Point,
     width: f64,
@@ -29,10 +31,11 @@ struct Count {
 
 impl Count {
     fn of(view: &View<'_>, floor: &Floor<'_>, site: &Site<'_>, demand: &Demand, texts: &[Rect]) -> Self {
-        let outcomes = demand.sent_to(&site.nodes);
+        let outcomes = demand.sent_to(view, &site.nodes);
         let ink = if outcomes.failed > 0 { Ink::Alarm } else { Ink::Muted };
         let (start, width) = room(floor, site, texts);
-        Self { forms: forms(view, demand, outcomes), ink, start, width }
+        let least = format!("✕ {}", text::grouped(outcomes.failed));
+        Self { forms: forms(view, demand, outcomes), least, ink, start, width }
     }
 }
 
@@ -53,12 +56,16 @@ pub(in crate::views::datacenters) fn draw(
     let fits_all = |form: &usize| counts.iter().all(|it| lettering.width(&it.forms[*form]) <= it.width);
     // The counts are read against each other, so they have the same form.
     let form = (0..FORMS).find(fits_all).unwrap_or(FORMS - 1);
-    for Count { forms, ink, start, width } in &counts {
-        match Label::new(&forms[form], lettering, *ink).down_to(SMALLEST_TEXT).whole_within(*width) {
-            Some(count) => canvas.draw(count.at(*start)),
-            None => canvas.need_height(super::roomy_height(view, floor)),
-        }
+    let fitted = |it: &Count, words: &str| {
+        Some(Label::new(words, lettering, it.ink).down_to(SMALLEST_TEXT).whole_within(it.width)?.at(it.start))
+    };
+    // A count with failures is the longest. If only that were left out, the picture would look healthy.
+    let marks: Option<Vec<Mark>> = counts.iter().map(|it| fitted(it, &it.forms[form])).collect();
+    if marks.is_none() {
+        canvas.need_height(super::roomy_height(view, floor));
     }
+    let marks = marks.or_else(|| counts.iter().map(|it| fitted(it, &it.least)).collect());
+    marks.into_iter().flatten().for_each(|mark| canvas.draw(mark));
     if Utilization::of(view).is_none() && is_uneven(view, &demand.loads(view)) {
         draw_caveat(view, floor, canvas);
     }
@@ -84,7 +91,7 @@ fn draw_caveat(view: &View<'_>, floor: &Floor<'_>, canvas: &mut Canvas) {
 pub(in crate::views::datacenters) fn describe(view: &View<'_>, demand: &Demand) -> Option<String> {
     let centres = &view.setup().centres;
     let of_centre = |centre: &ringside_sim::Centre| {
-        let Outcomes { ended, failed, .. } = demand.sent_to(&centre.nodes);
+        let Outcomes { ended, failed, .. } = demand.sent_to(view, &centre.nodes);
         format!("{} {} of {}", centre.name, text::grouped(failed), text::grouped(ended))
     };
     let covered = demand.window.map(|it| format!(" in the last {it}")).unwrap_or_default();
