@@ -284,6 +284,8 @@ fn the_controls_stick_for_as_long_as_the_window_is_too_low() {
         host.page.resize(1440, height);
         host.page
             .wait_until("it follows the window", &format!("part(0, 'player').matches('.tall') === {sticks}"));
+        let has_edge = "return [part(0, 'words'), part(0, 'knobs')].some((it) => it && getComputedStyle(it).boxShadow.includes('-1px'))";
+        assert_eq!(host.page.execute(has_edge, &[]), sticks);
     }
 }
 
