@@ -34,7 +34,7 @@ const LABELS: &[&str] = &[
     "Which replica is up?", "Who is up?", "probing", "{request}: no coordinator yet", "waiting",
     "Each key has one owner", "One owner",
     // Its tally, and its worst case.
-    "for {node}", "was down", "ack lost", "reply lost", "and {n} more",
+    "for {node}", "ack lost", "reply lost", "and {n} more",
     "The quorums overlap", "The read is fresh", "A read can be stale", "Can be stale", "Requests fail", "Fails", "replica", "old",
     // Failure detection and gossip on the ring.
     "last heartbeat of {node}", "last heartbeat", "suspicion", "none yet", "no. {n}", "just now", "{time} ago",
