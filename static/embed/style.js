@@ -256,7 +256,7 @@ input { flex: 1 1 0; width: 0; height: var(--control); margin: 0; }
 /* Without an edge, a chart that is partly covered would seem to end there, and could hide its failures. */
 .tall .knobs, .tall:not(.tuned) .words {
   box-shadow: -16px 0 0 8px var(--ground), 16px 0 0 8px var(--ground), -16px -1px 0 8px var(--edge), 16px -1px 0 8px var(--edge),
-    0 -4px 10px 8px rgb(0 0 0 / 0.22);
+    0 -6px 12px 8px color-mix(in srgb, var(--ink) 28%, transparent);
 }
 
 .player.full {
